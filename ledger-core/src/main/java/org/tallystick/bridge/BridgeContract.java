@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.tallystick.codec.HeaderCodec;
-import org.tallystick.contract.AlwaysPossible;
+import org.tallystick.contract.AllowedWhilePaused;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Proven;
@@ -59,7 +59,7 @@ public final class BridgeContract extends RecordContract {
     // Calls
 
     /** Stores a checkpoint file, which may be too large for a proposal, and returns its id. Grants no trust. */
-    @AlwaysPossible
+    @AllowedWhilePaused
     public record OfferCheckpoint(
             @MaxBytes(Proven.MAX_PROOF) Bytes file) implements Call<Hash> {}
 
@@ -72,7 +72,7 @@ public final class BridgeContract extends RecordContract {
      * @param asOf a time at which the checkpoint's validators were active
      * @param trustingPeriod at most {@link #MAX_TRUSTING_PERIOD}. It cannot extend one that the checkpoint has
      */
-    @AlwaysPossible
+    @AllowedWhilePaused
     public record Register(@MaxBytes(64) String ledger, Hash checkpoint, Instant asOf, Duration trustingPeriod)
             implements Call<Void> {
         /** Checks the name. */
@@ -82,7 +82,7 @@ public final class BridgeContract extends RecordContract {
     }
 
     /** Governors only: freezes a ledger's client until they register it again. */
-    @AlwaysPossible
+    @AllowedWhilePaused
     public record Freeze(@MaxBytes(64) String ledger) implements Call<Void> {}
 
     /** Advances a client with a proof file that starts in its epoch and links its height. Many epochs take several calls. */
@@ -96,7 +96,7 @@ public final class BridgeContract extends RecordContract {
      *
      * @param epoch the epoch in which the proofs start: the client's current one, or one that it left less than a trusting period ago
      */
-    @AlwaysPossible
+    @AllowedWhilePaused
     public record ReportFork(
             @MaxBytes(64) String ledger,
             long epoch,
@@ -368,28 +368,28 @@ public final class BridgeContract extends RecordContract {
         labels("nl", BridgeLabels.DUTCH);
         ClientTables tables = new ClientTables(
                 table("clients", ClientKey.class, Client.class),
-                lookup("names", Hash.class, String.class),
-                lookup("offers", Hash.class, Bytes.class),
-                lookup("epochs", EpochKey.class, Epoch.class));
+                unorderedTable("names", Hash.class, String.class),
+                unorderedTable("offers", Hash.class, Bytes.class),
+                unorderedTable("epochs", EpochKey.class, Epoch.class));
         ProofChecks checks = new ProofChecks(finality);
         RegistrationRules registrations = new RegistrationRules(tables, checks);
         ClientRules clients = new ClientRules(tables, checks);
         AcceptanceRules events = new AcceptanceRules(
                 tables,
                 clients,
-                lookup("schemas", SchemaKey.class, Long.class),
-                lookup("forms", FormKey.class, String.class),
-                lookup("acceptances", Acceptance.class, Long.class));
-        StateMap<BookmarkKey, Bookmark> bookmarks = lookup("bookmarks", BookmarkKey.class, Bookmark.class);
+                unorderedTable("schemas", SchemaKey.class, Long.class),
+                unorderedTable("forms", FormKey.class, String.class),
+                unorderedTable("acceptances", Acceptance.class, Long.class));
+        StateMap<BookmarkKey, Bookmark> bookmarks = unorderedTable("bookmarks", BookmarkKey.class, Bookmark.class);
 
         call(OfferCheckpoint.class, registrations::offer);
-        act(Register.class, registrations::register);
-        act(Freeze.class, registrations::freeze);
-        act(Update.class, clients::update);
-        act(ReportFork.class, clients::reportFork);
-        act(ProveSchema.class, events::proveSchema);
-        act(Accept.class, events::accept);
-        act(
+        voidCall(Register.class, registrations::register);
+        voidCall(Freeze.class, registrations::freeze);
+        voidCall(Update.class, clients::update);
+        voidCall(ReportFork.class, clients::reportFork);
+        voidCall(ProveSchema.class, events::proveSchema);
+        voidCall(Accept.class, events::accept);
+        voidCall(
                 SetBookmark.class,
                 (call, context) ->
                         bookmarks.put(context, new BookmarkKey(context.sender(), call.routes()), call.bookmark()));

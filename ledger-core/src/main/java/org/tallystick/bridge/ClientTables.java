@@ -72,13 +72,13 @@ record ClientTables(
                         client.unfrozenAt(),
                         client.trustedUntil(),
                         true));
-        context.noteAct(TRUST_CHANGE, Bytes.utf8(ledger));
+        context.approvals().recordAction(TRUST_CHANGE, Bytes.utf8(ledger));
         context.emit(new Frozen(ledger, forked));
     }
 
     /** Governors who approved a registration before a freeze or another registration did not know its cause. */
     void recordRegistration(CallContext context, String ledger) throws ContractRevert {
-        context.requireNotOvertaken(TRUST_CHANGE, Bytes.utf8(ledger));
-        context.noteAct(TRUST_CHANGE, Bytes.utf8(ledger));
+        context.approvals().requireNotSuperseded(TRUST_CHANGE, Bytes.utf8(ledger));
+        context.approvals().recordAction(TRUST_CHANGE, Bytes.utf8(ledger));
     }
 }

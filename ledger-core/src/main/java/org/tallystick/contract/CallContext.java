@@ -25,15 +25,6 @@ public interface CallContext extends StateReader {
     /** Number of recent blocks available to {@link #blockHash}. */
     int MAX_LOOK_BACK = 256;
 
-    /**
-     * The order on whose behalf an office sends a call.
-     *
-     * @param id the order's id in the {@code approvals} contract
-     * @param preparer the pseudonym of the person who prepared it
-     * @param approver the pseudonym of the person who approved it
-     */
-    record ApprovedOrder(Hash id, Hash preparer, Hash approver) {}
-
     /** Returns the sender, authenticated by its signatures or by those of the order being executed. */
     AccountId sender();
 
@@ -98,28 +89,11 @@ public interface CallContext extends StateReader {
      */
     void requireRole(String role, String scope, Amount amount) throws ContractRevert;
 
-    /**
-     * Reverts the call unless it is part of an office's order with four-eyes approval, or of an approved governance proposal.
-     * Does not check which office sent it, so also use {@link #requireRole}.
-     */
-    void requireApproval() throws ContractRevert;
+    /** Returns the checks for calls that need four-eyes approval or a governance proposal. */
+    ApprovalContext approvals();
 
-    /** Returns the order that contains this call; empty unless the sender is an office, and thus empty for governance proposals. */
-    Optional<ApprovedOrder> order();
-
-    /**
-     * Records an action that no older order or proposal may undo. Stores one row per kind and subject.
-     *
-     * @param kind the type of action, such as {@code "block"}
-     * @param subject its target, such as the {@link StateMap#stateKey} of a row
-     */
-    void noteAct(String kind, Bytes subject);
-
-    /**
-     * Reverts with the code {@code overtaken} if this call is part of an order or proposal, and a matching action was
-     * {@linkplain #noteAct recorded} in or after the block in which that was prepared. Its own actions are ignored.
-     */
-    void requireNotOvertaken(String kind, Bytes subject) throws ContractRevert;
+    /** Returns the bridge, which verifies events of other ledgers. */
+    BridgeContext bridge();
 
     /** Emits an event record declared by the contract. */
     void emit(Event event);
@@ -130,17 +104,6 @@ public interface CallContext extends StateReader {
      * @throws ContractRevert with {@link StatementRejected} if it is invalid
      */
     <T extends Statement> T accept(Signed<T> signed) throws ContractRevert;
-
-    /**
-     * Verifies that an event is final on another ledger, and marks it as consumed by this contract. Costs about 500 resource
-     * units per signature in the proof.
-     *
-     * @param ledger the name of the required source ledger. Passing {@code proven.ledger()} trusts every registered ledger.
-     * @param contract the id of the source contract that must have emitted it
-     * @throws ContractRevert with a reason of {@code bridge} if the event is not accepted, or of {@code access} while the
-     *     bridge is paused
-     */
-    <T extends Event> T accept(Proven<T> proven, String ledger, String contract) throws ContractRevert;
 
     /** Emits an event; see {@link org.tallystick.model.ContractEvent} for the bounds. */
     void emit(String name, Bytes data);

@@ -21,6 +21,7 @@ import org.tallystick.model.SafeText;
  */
 public final class ContractRevert extends Exception {
     private static final long serialVersionUID = 1L;
+    private static final String DEFAULT_CODE = "REVERTED";
 
     private final String code;
     private final transient Reason reason;
@@ -45,6 +46,11 @@ public final class ContractRevert extends Exception {
      */
     public ContractRevert(Reason reason) {
         this(nameOf(reason), reason.toString(), reason, Bytes.EMPTY, null, OptionalInt.empty());
+    }
+
+    /** Reverts the call with a message and the code {@code REVERTED}; see {@link #ContractRevert(String, String)}. */
+    public ContractRevert(String message) {
+        this(DEFAULT_CODE, message);
     }
 
     /**

@@ -103,7 +103,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
     }
 
     /** Registers the handler of a call without a result. */
-    protected final <C extends Call<Void>> void act(Class<C> type, Action<C> action) {
+    protected final <C extends Call<Void>> void voidCall(Class<C> type, Action<C> action) {
         call(type, (call, context) -> {
             action.apply(call, context);
             return null;
@@ -139,7 +139,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
     }
 
     /** Declares a table that supports lookup by key but no iteration; cheaper when keys are often added and removed. */
-    protected final <K, V> StateMap<K, V> lookup(String name, Class<K> key, Class<V> value) {
+    protected final <K, V> StateMap<K, V> unorderedTable(String name, Class<K> key, Class<V> value) {
         return table(name, key, value, false);
     }
 

@@ -124,7 +124,7 @@ public final class StateMap<K, V> {
         return changed;
     }
 
-    /** Returns the entries in ascending key order. Not supported for tables created by {@link RecordContract#lookup}. */
+    /** Returns the entries in ascending key order. Not supported for tables created by {@link RecordContract#unorderedTable}. */
     public Slice entries(StateReader state) {
         return new Slice(state, Bytes.wrap(new byte[] {(byte) number}), 0, Optional.empty());
     }

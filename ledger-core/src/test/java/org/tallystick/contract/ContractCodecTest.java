@@ -51,7 +51,7 @@ class ContractCodecTest {
     private static final class One extends RecordContract {
         <C extends Call<Void>> One(Class<C> type) {
             super("one", 1);
-            act(type, (call, context) -> {});
+            voidCall(type, (call, context) -> {});
         }
     }
 
@@ -136,7 +136,7 @@ class ContractCodecTest {
 
         Shop() {
             super("shop", 1);
-            act(Order.class, (order, context) -> {});
+            voidCall(Order.class, (order, context) -> {});
         }
     }
 

@@ -30,7 +30,7 @@ public final class Auction extends RecordContract {
 
     public Auction() {
         super("auction", 1);
-        act(Bid.class, (bid, context) -> {
+        voidCall(Bid.class, (bid, context) -> {
             Amount withTax = bid.amount().times(121, 100, RoundingMode.HALF_EVEN);
             offers.put(context, bid.lot(), new Offer(context.sender(), withTax, bid.delivery()));
         });

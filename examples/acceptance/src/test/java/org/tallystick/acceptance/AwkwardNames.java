@@ -191,7 +191,7 @@ public final class AwkwardNames {
                 context.emit(new Added(add.type()));
                 return add.number();
             });
-            act(Enrol.class, (enrol, context) -> {});
+            voidCall(Enrol.class, (enrol, context) -> {});
             query(AddDraft.class, (query, state) -> 0);
             query(Client.class, (query, state) -> query);
             query(Response.class, (query, state) -> query);

@@ -47,7 +47,7 @@ class FieldTypesPageIT extends InBrowser {
         public Hall() {
             super("hall", 1);
             index(rentals, "value.billed");
-            act(Rent.class, (rent, context) -> rentals.put(context, rent.day(), rent));
+            voidCall(Rent.class, (rent, context) -> rentals.put(context, rent.day(), rent));
         }
     }
 

@@ -81,7 +81,7 @@ class WordsPageIT extends InBrowser {
                     uses = keer
                     """);
             StateMap<AccountId, Sell> latest = table("latest", AccountId.class, Sell.class);
-            act(Sell.class, (sell, context) -> {
+            voidCall(Sell.class, (sell, context) -> {
                 latest.put(context, sell.shop(), sell);
                 context.emit(new Sold(sell.shop(), sell.price()));
             });

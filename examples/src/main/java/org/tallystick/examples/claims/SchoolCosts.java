@@ -36,7 +36,7 @@ public final class SchoolCosts extends RecordContract {
             scan = scan
             """;
 
-    private final StateMap<Hash, Amount> claims = lookup("claims", Hash.class, Amount.class);
+    private final StateMap<Hash, Amount> claims = unorderedTable("claims", Hash.class, Amount.class);
 
     /** Has no settings. */
     public SchoolCosts() {

@@ -74,11 +74,11 @@ public final class CityPass extends RecordContract {
         super("citypass", 1);
         labels("en", TownLabels.PASS_ENGLISH);
         labels("nl", TownLabels.PASS_DUTCH);
-        act(Issue.class, this::issue);
-        act(Pay.class, (call, context) -> pay(budgets, call.shop(), call.amount(), context));
-        act(Reserve.class, this::reserve);
-        act(Honour.class, this::honour);
-        act(PayWithTicket.class, this::payWithTicket);
+        voidCall(Issue.class, this::issue);
+        voidCall(Pay.class, (call, context) -> pay(budgets, call.shop(), call.amount(), context));
+        voidCall(Reserve.class, this::reserve);
+        voidCall(Honour.class, this::honour);
+        voidCall(PayWithTicket.class, this::payWithTicket);
         query(
                 BudgetOf.class,
                 (query, state) -> budgets.get(state, query.holder()).orElse(Amount.ZERO));
@@ -102,7 +102,7 @@ public final class CityPass extends RecordContract {
     }
 
     private void honour(Honour call, CallContext context) throws ContractRevert {
-        Settlement.Guaranteed guarantee = context.accept(call.guarantee(), "settlement", "settlement");
+        Settlement.Guaranteed guarantee = context.bridge().accept(call.guarantee(), "settlement", "settlement");
         tickets.update(context, guarantee.ticket(), Amount.ZERO, guarantee.amount()::plus);
     }
 

@@ -77,9 +77,9 @@ public final class Settlement extends RecordContract {
         this.towns = towns;
         labels("en", TownLabels.SETTLEMENT_ENGLISH);
         labels("nl", TownLabels.SETTLEMENT_DUTCH);
-        act(Guarantee.class, this::guarantee);
-        act(Charge.class, this::charge);
-        act(Settle.class, this::settle);
+        voidCall(Guarantee.class, this::guarantee);
+        voidCall(Charge.class, this::charge);
+        voidCall(Settle.class, this::settle);
         query(PositionOf.class, (query, state) -> positionOf(query.town(), state));
     }
 
@@ -88,7 +88,7 @@ public final class Settlement extends RecordContract {
         Hash destination = context.query(new BridgeContract.ClientOf(otherThan(home)))
                 .orElseThrow(() -> new ContractRevert(new NoSuchTown()))
                 .chainId();
-        CityPass.Reserved reserved = context.accept(call.reservation(), home, "citypass");
+        CityPass.Reserved reserved = context.bridge().accept(call.reservation(), home, "citypass");
         Position before = positionOf(home, context);
         positions.put(
                 context, new TownKey(home), new Position(before.guaranteed().plus(reserved.amount()), before.owed()));
@@ -98,7 +98,7 @@ public final class Settlement extends RecordContract {
     private void charge(Charge call, CallContext context) throws ContractRevert {
         String visited = call.payment().ledger();
         String home = otherThan(visited);
-        Amount amount = context.accept(call.payment(), visited, "citypass").amount();
+        Amount amount = context.bridge().accept(call.payment(), visited, "citypass").amount();
         Position before = positionOf(home, context);
         positions.put(
                 context,

@@ -124,12 +124,12 @@ public final class Voucher extends RecordContract {
         super("voucher", 1);
         labels("en", ENGLISH);
         labels("nl", DUTCH);
-        act(Open.class, (open, context) -> ends.put(context, context.sender(), open.until()));
-        act(Admit.class, (admit, context) -> {
+        voidCall(Open.class, (open, context) -> ends.put(context, context.sender(), open.until()));
+        voidCall(Admit.class, (admit, context) -> {
             Member shop = new Member(context.sender(), admit.shop());
             shops.update(context, shop, Amount.ZERO, earned -> earned);
         });
-        act(Issue.class, (issue, context) -> {
+        voidCall(Issue.class, (issue, context) -> {
             Member holder = new Member(context.sender(), issue.holder());
             budgets.update(context, holder, Amount.ZERO, issue.amount()::plus);
         });

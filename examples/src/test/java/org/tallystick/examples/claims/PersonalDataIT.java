@@ -194,7 +194,7 @@ class PersonalDataIT extends CustodianClusterFixture {
     void aPersonalRecordCannotBeStoredOnChain() {
         assertThatThrownBy(() -> new RecordContract("careless", 1) {
                     {
-                        act(Careless.class, (call, context) -> {});
+                        voidCall(Careless.class, (call, context) -> {});
                     }
                 })
                 .hasMessageContaining("write Attachment<Bill>");

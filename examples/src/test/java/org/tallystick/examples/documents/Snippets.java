@@ -80,7 +80,7 @@ abstract class Snippets {
 
     abstract void process(FinalBlock block, ChainCursor cursor);
 
-    void resume(Ledger ledger, Hash chainId, long height, Hash hash) {
+    void resume(Ledger ledger, long height, Hash hash) {
         ChainCursor cursor = ChainCursor.after(height, hash);
         if (cursor.check(ledger).join() == ChainCursor.Status.RESUMABLE) {
             ledger.chain().block(cursor.nextHeight()).join().ifPresent(block -> {

@@ -49,7 +49,7 @@ class JoinBySnapshotIT {
 
         public Till(Settings settings) {
             super("till", settings.version(), settings);
-            act(Pay.class, (pay, context) -> {});
+            voidCall(Pay.class, (pay, context) -> {});
         }
     }
 
@@ -59,7 +59,7 @@ class JoinBySnapshotIT {
 
         public PayingTill() {
             super("till", 2);
-            act(Pay.class, (pay, context) -> context.emit(new Paid(30_000, 5)));
+            voidCall(Pay.class, (pay, context) -> context.emit(new Paid(30_000, 5)));
         }
     }
 

@@ -21,7 +21,7 @@ public final class Visits extends RecordContract {
     /** The rule for each call and query. */
     public Visits() {
         super("visits", 1);
-        act(
+        voidCall(
                 Visit.class,
                 (visit, context) ->
                         pools.update(context, visit.pool(), new Count(0), old -> new Count(old.visitors() + 1)));

@@ -46,8 +46,8 @@ public final class VisitsV2 extends RecordContract {
     /** The same rules under another number. */
     public VisitsV2(Settings settings) {
         super("visits", settings.version(), settings);
-        act(Visit.class, (visit, context) -> add(context, visit.pool(), 1, 0));
-        act(
+        voidCall(Visit.class, (visit, context) -> add(context, visit.pool(), 1, 0));
+        voidCall(
                 GroupVisit.class,
                 (visit, context) -> add(context, visit.pool(), visit.people().units(), 1));
         call(Convert.class, this::convert);

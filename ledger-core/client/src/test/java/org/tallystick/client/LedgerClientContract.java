@@ -184,6 +184,12 @@ abstract class LedgerClientContract {
     }
 
     @Test
+    void aRevertWithOnlyAMessageHasTheDefaultCode() {
+        assertThatThrownBy(account.call(new Strict.Decline())::join).cause().hasMessage("Not today")
+                .isInstanceOfSatisfying(RevertedException.class, reverted -> assertThat(reverted.code()).isEqualTo("REVERTED"));
+    }
+
+    @Test
     void aContractThatThrowsFailsTheFutureWithTheReceipt() {
         assertThatThrownBy(account.call(new Strict.Crash())::join).cause().isInstanceOfSatisfying(RevertedException.class, failed -> {
             assertThat(failed.code()).isEqualTo("EXCEPTION");
@@ -217,16 +223,21 @@ abstract class LedgerClientContract {
     public static final class Strict extends RecordContract {
         public record Refuse() implements Call<Void> {}
 
+        public record Decline() implements Call<Void> {}
+
         public record Crash() implements Call<Void> {}
 
         public record Ask(boolean isBroken) implements Query<Long> {}
 
         public Strict() {
             super("strict", 1);
-            act(Refuse.class, (call, context) -> {
+            voidCall(Refuse.class, (call, context) -> {
                 throw new ContractRevert("NOT_FOUND", "Asset x does not exist");
             });
-            act(Crash.class, (call, context) -> {
+            voidCall(Decline.class, (call, context) -> {
+                throw new ContractRevert("Not today");
+            });
+            voidCall(Crash.class, (call, context) -> {
                 throw new IllegalStateException("a bug");
             });
             query(Ask.class, (query, state) -> {

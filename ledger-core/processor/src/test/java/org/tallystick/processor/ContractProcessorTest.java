@@ -111,8 +111,8 @@ class ContractProcessorTest {
                     private final StateMap<Long, Stock> stock = table("stock", Long.class, Stock.class);
                     public Shop() {
                         super("shop", 1);
-                        act(Buy.class, (buy, context) -> {});
-                        act(Sell.class, (sell, context) -> {});
+                        voidCall(Buy.class, (buy, context) -> {});
+                        voidCall(Sell.class, (sell, context) -> {});
                     }
                 }""");
 
@@ -182,7 +182,7 @@ class ContractProcessorTest {
                     public record Buy(long amount) implements Call<Void> {}
                     public Shop() {
                         super("shop", 1);
-                        act(Buy.class, (buy, context) -> log.info("sold {}", buy));
+                        voidCall(Buy.class, (buy, context) -> log.info("sold {}", buy));
                     }
                 }""");
 

@@ -175,7 +175,7 @@ public final class AccessContract extends RecordContract {
 
     /**
      * Requests an emergency stop on behalf of an organisation. The contract is paused while two organisations request it,
-     * through two different accounts. Calls marked {@link org.tallystick.contract.AlwaysPossible}, queries and proofs remain
+     * through two different accounts. Calls marked {@link org.tallystick.contract.AllowedWhilePaused}, queries and proofs remain
      * available. The sender needs the role {@link #STOPPER} for exactly this organisation. A request in a governance proposal
      * needs no second request.
      */
@@ -298,29 +298,29 @@ public final class AccessContract extends RecordContract {
     public record Target(@MaxBytes(64) String contract) {}
 
     private final StateMap<Holder, Terms> holders = table("holders", Holder.class, Terms.class);
-    private final StateMap<Role, String> admins = lookup("admins", Role.class, String.class);
-    private final StateMap<Target, StopRequests> requests = lookup("stopRequests", Target.class, StopRequests.class);
-    private final StateMap<Target, Stops> stops = lookup("stops", Target.class, Stops.class);
-    private final StateMap<Holder, RoleBasis> bases = lookup("bases", Holder.class, RoleBasis.class);
+    private final StateMap<Role, String> admins = unorderedTable("admins", Role.class, String.class);
+    private final StateMap<Target, StopRequests> requests = unorderedTable("stopRequests", Target.class, StopRequests.class);
+    private final StateMap<Target, Stops> stops = unorderedTable("stops", Target.class, Stops.class);
+    private final StateMap<Holder, RoleBasis> bases = unorderedTable("bases", Holder.class, RoleBasis.class);
 
     /** Creates the contract. Instances are stateless and thread-safe. */
     public AccessContract() {
         super(ID.name(), VERSION);
         labels("en", AccessLabels.ENGLISH);
         labels("nl", AccessLabels.DUTCH);
-        act(Grant.class, (grant, context) -> grant(context, grant.holder(), grant.terms(), false));
-        act(GrantToGuest.class, (grant, context) -> grant(context, grant.holder(), grant.terms(), true));
-        act(Revoke.class, (revoke, context) -> {
+        voidCall(Grant.class, (grant, context) -> grant(context, grant.holder(), grant.terms(), false));
+        voidCall(GrantToGuest.class, (grant, context) -> grant(context, grant.holder(), grant.terms(), true));
+        voidCall(Revoke.class, (revoke, context) -> {
             requireAdmin(context, revoke.holder(), Amount.ZERO, context.timestamp());
             // Recorded even if the role is not held, or its holder could hide the revocation by renouncing first.
             ActionTracker.recordWithRank(context, ROLE_CHANGE, holders.stateKey(revoke.holder()));
             remove(context, revoke.holder());
         });
-        act(
+        voidCall(
                 Renounce.class,
                 (renounce, context) ->
                         remove(context, new Holder(renounce.role(), context.sender(), renounce.scope())));
-        act(SetAdminRole.class, this::setAdminRole);
+        voidCall(SetAdminRole.class, this::setAdminRole);
         query(RequireRole.class, (request, state) -> {
             requireRole(state, request.account(), request.role(), request.scope(), request.amount(), request.at());
             return null;
@@ -329,8 +329,8 @@ public final class AccessContract extends RecordContract {
         query(HoldersOf.class, this::holdersOf);
 
         EmergencyStopRules stopRules = new EmergencyStopRules(this, requests, stops);
-        act(Stop.class, stopRules::stop);
-        act(Resume.class, stopRules::resume);
+        voidCall(Stop.class, stopRules::stop);
+        voidCall(Resume.class, stopRules::resume);
         query(StopRequestsFor.class, (request, state) -> stopRules.requestsFor(state, request.contract()));
         query(RequireRunning.class, (request, state) -> {
             stops(state, request.contract()).requireRunning(request.call(), request.at());
@@ -381,8 +381,8 @@ public final class AccessContract extends RecordContract {
         requireGovernors(context);
         Role role = new Role(call.role());
         if (!admins.get(context, role).equals(Optional.of(call.admin()))) {
-            context.requireNotOvertaken(ROLE_CHANGE, admins.stateKey(role));
-            context.noteAct(ROLE_CHANGE, admins.stateKey(role));
+            context.approvals().requireNotSuperseded(ROLE_CHANGE, admins.stateKey(role));
+            context.approvals().recordAction(ROLE_CHANGE, admins.stateKey(role));
         }
         admins.put(context, role, call.admin());
         context.emit(new AdminRoleSet(call.role(), call.admin()));

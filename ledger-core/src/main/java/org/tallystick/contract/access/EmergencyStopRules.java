@@ -74,9 +74,9 @@ final class EmergencyStopRules {
         StopRequest added = new StopRequest(organisation, context.sender(), call.halt());
         Bytes subject = subjectOf(contract, added);
         if (standing.stream().anyMatch(request -> isShortenedBy(request, added))) {
-            context.requireNotOvertaken(STOP, subject);
+            context.approvals().requireNotSuperseded(STOP, subject);
         }
-        context.noteAct(STOP, subject);
+        context.approvals().recordAction(STOP, subject);
         setRequests(context, contract, Stops.with(standing, added));
         context.emit(new StopWanted(call.veto(), call.halt()));
     }

@@ -141,24 +141,24 @@ public final class AccountsContract extends RecordContract {
     public record Until(AccountId account, long height) {}
 
     private final StateMap<Until, Keys> history = table("history", Until.class, Keys.class);
-    private final StateMap<AccountId, Bytes> encryptionKeys = lookup("encryptionKeys", AccountId.class, Bytes.class);
-    private final StateMap<Delegate, Request> requests = lookup("requests", Delegate.class, Request.class);
+    private final StateMap<AccountId, Bytes> encryptionKeys = unorderedTable("encryptionKeys", AccountId.class, Bytes.class);
+    private final StateMap<Delegate, Request> requests = unorderedTable("requests", Delegate.class, Request.class);
 
     /** Creates the contract. Instances are stateless. */
     public AccountsContract() {
         super(ID.name(), VERSION);
         labels("en", AccountsLabels.ENGLISH);
         labels("nl", AccountsLabels.DUTCH);
-        act(ChangeKeys.class, (change, context) -> setKeys(context, context.sender(), change.keys()));
-        act(
+        voidCall(ChangeKeys.class, (change, context) -> setKeys(context, context.sender(), change.keys()));
+        voidCall(
                 PublishEncryptionKey.class,
                 (publish, context) -> encryptionKeys.put(context, context.sender(), publish.key()));
         call(Recover.class, this::recover);
-        act(StopRecovery.class, (stop, context) -> {
+        voidCall(StopRecovery.class, (stop, context) -> {
             clearRequests(context, context.sender());
             context.emit(new RecoveryStopped(context.sender()));
         });
-        act(Complete.class, this::complete);
+        voidCall(Complete.class, this::complete);
         query(KeysOf.class, (of, state) -> Keys.of(state.account(of.account())));
         query(
                 KeysAt.class,

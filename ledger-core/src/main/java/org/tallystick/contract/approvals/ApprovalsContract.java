@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.contract.AlwaysPossible;
+import org.tallystick.contract.AllowedWhilePaused;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
@@ -202,7 +202,7 @@ public final class ApprovalsContract extends RecordContract {
      * Cancels an open order; executed steps are not rolled back. The signer must be enrolled, and currently have one of the
      * office's roles.
      */
-    @AlwaysPossible
+    @AllowedWhilePaused
     @Label(in = "en", value = "Submit the rejection by {signed.signer} of the order {signed.statement.order}.")
     @Label(in = "nl", value = "Dien de afwijzing door {signed.signer} in van de opdracht {signed.statement.order}.")
     public record Reject(Signed<RejectOrder> signed) implements Call<Void> {}
@@ -426,16 +426,16 @@ public final class ApprovalsContract extends RecordContract {
         DeviceRules devices = new DeviceRules(
                 enrolments,
                 table("devices", Enrolment.class, Device.class),
-                lookup("vouchers", Enrolment.class, AccountId.class));
+                unorderedTable("vouchers", Enrolment.class, AccountId.class));
         SigningRules signing = new SigningRules(book, enrolments, devices, offices);
-        act(Enrol.class, enrolments::enrol);
-        act(Vouch.class, devices::vouch);
-        act(Confirm.class, devices::confirm);
-        act(AppointDevice.class, devices::appoint);
-        act(WithdrawDevice.class, devices::withdraw);
+        voidCall(Enrol.class, enrolments::enrol);
+        voidCall(Vouch.class, devices::vouch);
+        voidCall(Confirm.class, devices::confirm);
+        voidCall(AppointDevice.class, devices::appoint);
+        voidCall(WithdrawDevice.class, devices::withdraw);
         call(Prepare.class, signing::prepare);
-        act(Approve.class, signing::approve);
-        act(Reject.class, signing::reject);
+        voidCall(Approve.class, signing::approve);
+        voidCall(Reject.class, signing::reject);
         call(Run.class, new StepRules(book, devices, failures)::run);
         query(OrderOf.class, (of, state) -> orders.get(state, of.order()));
         query(FailureOf.class, (of, state) -> failures.get(state, new StepOfOrder(of.order(), of.index())));

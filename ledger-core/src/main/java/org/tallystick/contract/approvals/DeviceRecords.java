@@ -3,7 +3,7 @@ package org.tallystick.contract.approvals;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.contract.AlwaysPossible;
+import org.tallystick.contract.AllowedWhilePaused;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Label;
@@ -81,7 +81,7 @@ public final class DeviceRecords {
      * the governors. Two persons can confirm the device again after 15 minutes. If another device vouches for the key, that
      * authorisation is also revoked.
      */
-    @AlwaysPossible
+    @AllowedWhilePaused
     @Label(in = "en", value = "Withdraw the device {device} in \"{scope}\".")
     @Label(in = "nl", value = "Trek het apparaat {device} in \"{scope}\" in.")
     public record WithdrawDevice(@MaxBytes(64) String scope, AccountId device) implements Call<Void> {

@@ -107,7 +107,7 @@ record DeviceRules(
             throw new ContractRevert(new AppointmentNeedsGovernors());
         }
         Enrolment key = new Enrolment(call.scope(), call.device());
-        context.requireNotOvertaken(WITHDRAWAL, devices.stateKey(key));
+        context.approvals().requireNotSuperseded(WITHDRAWAL, devices.stateKey(key));
         store(context, key, DeviceState.CONFIRMED, List.of());
     }
 
@@ -115,7 +115,7 @@ record DeviceRules(
         Enrolment key = new Enrolment(call.scope(), call.device());
         if (context.sender().equals(GovernanceContract.ACCOUNT)) {
             // excludes registrars, who could otherwise veto a proposal
-            context.noteAct(WITHDRAWAL, devices.stateKey(key));
+            context.approvals().recordAction(WITHDRAWAL, devices.stateKey(key));
         } else {
             Enrolments.requireRegistrar(context, call.scope());
         }

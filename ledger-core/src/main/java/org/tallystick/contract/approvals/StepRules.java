@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.contract.CallContext;
-import org.tallystick.contract.CallContext.ApprovedOrder;
+import org.tallystick.contract.ApprovalContext.ApprovedOrder;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.access.AccessContract;

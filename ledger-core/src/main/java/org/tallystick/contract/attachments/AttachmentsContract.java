@@ -138,40 +138,40 @@ public final class AttachmentsContract extends RecordContract {
     /** The key of the index of attachments by data subject. */
     private record OfSubject(AccountId subject, Hash commitment) {}
 
-    private final StateMap<DataClass, StoredClass> classes = lookup("classes", DataClass.class, StoredClass.class);
+    private final StateMap<DataClass, StoredClass> classes = unorderedTable("classes", DataClass.class, StoredClass.class);
     private final StateMap<Responsible, Boolean> organisations =
             table("organisations", Responsible.class, Boolean.class);
-    private final StateMap<OfNode, LogRoot> logRoots = lookup("logRoots", OfNode.class, LogRoot.class);
-    private final StateMap<Long, Hash> numbered = lookup("numbered", Long.class, Hash.class);
+    private final StateMap<OfNode, LogRoot> logRoots = unorderedTable("logRoots", OfNode.class, LogRoot.class);
+    private final StateMap<Long, Hash> numbered = unorderedTable("numbered", Long.class, Hash.class);
     private final StateMap<OfSubject, Boolean> subjects = table("subjects", OfSubject.class, Boolean.class);
     private final StateValue<Totals> counters = value("totals", Totals.class);
-    private final StateMap<Hash, Registration> registrations = lookup("entries", Hash.class, Registration.class);
+    private final StateMap<Hash, Registration> registrations = unorderedTable("entries", Hash.class, Registration.class);
     private final StateMap<Deadline, Boolean> deadlines = table("deadlines", Deadline.class, Boolean.class);
-    private final StateMap<AccountId, HolderStatus> nodes = lookup("holders", AccountId.class, HolderStatus.class);
+    private final StateMap<AccountId, HolderStatus> nodes = unorderedTable("holders", AccountId.class, HolderStatus.class);
     private final StateMap<OfNode, Word> confirmations = table("words", OfNode.class, Word.class);
-    private final StateMap<Long, ErasureOrder> issuedOrders = lookup("orders", Long.class, ErasureOrder.class);
-    private final StateMap<Long, Long> turns = lookup("turns", Long.class, Long.class);
+    private final StateMap<Long, ErasureOrder> issuedOrders = unorderedTable("orders", Long.class, ErasureOrder.class);
+    private final StateMap<Long, Long> turns = unorderedTable("turns", Long.class, Long.class);
     private final StateMap<PendingOrder, Boolean> pending = table("pendingOrders", PendingOrder.class, Boolean.class);
     private final StateMap<Long, Withdrawal> withdrawals = table("withdrawals", Long.class, Withdrawal.class);
-    private final StateMap<Hash, Boolean> withdrawnCommitments = lookup("withdrawn", Hash.class, Boolean.class);
+    private final StateMap<Hash, Boolean> withdrawnCommitments = unorderedTable("withdrawn", Hash.class, Boolean.class);
 
     /** Has no settings. */
     public AttachmentsContract() {
         super(ID.name(), VERSION);
         labels("en", AttachmentsLabels.ENGLISH);
         labels("nl", AttachmentsLabels.DUTCH);
-        act(SetClass.class, this::setClass);
-        act(AllowReading.class, this::allow);
-        act(Register.class, this::register);
+        voidCall(SetClass.class, this::setClass);
+        voidCall(AllowReading.class, this::allow);
+        voidCall(Register.class, this::register);
         call(Erase.class, orders()::erase);
-        act(CallOff.class, orders()::handleCancel);
-        act(Expire.class, orders()::expire);
-        act(KeepUntil.class, this::keepUntil);
-        act(SetHold.class, this::hold);
-        act(CheckIn.class, custodians()::checkIn);
-        act(Confirm.class, orders()::confirm);
-        act(AnchorLog.class, this::anchorLog);
-        act(WithdrawDeposits.class, this::withdraw);
+        voidCall(CallOff.class, orders()::handleCancel);
+        voidCall(Expire.class, orders()::expire);
+        voidCall(KeepUntil.class, this::keepUntil);
+        voidCall(SetHold.class, this::hold);
+        voidCall(CheckIn.class, custodians()::checkIn);
+        voidCall(Confirm.class, orders()::confirm);
+        voidCall(AnchorLog.class, this::anchorLog);
+        voidCall(WithdrawDeposits.class, this::withdraw);
         query(EntryOf.class, (of, state) -> entries().find(state, of.commitment()));
         query(EntriesFrom.class, this::entriesFrom);
         query(EntriesAbout.class, this::entriesAbout);
@@ -490,9 +490,9 @@ public final class AttachmentsContract extends RecordContract {
         holds.remove(call.reference());
         if (call.frozen()) {
             holds.add(call.reference());
-            context.noteAct(HOLD + call.reference(), call.commitment().toBytes());
+            context.approvals().recordAction(HOLD + call.reference(), call.commitment().toBytes());
         } else {
-            context.requireNotOvertaken(
+            context.approvals().requireNotSuperseded(
                     HOLD + call.reference(), call.commitment().toBytes());
         }
         require(holds.size() <= MAX_HOLDS, new OutOfBounds(MAX_HOLDS));

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.contract.AlwaysPossible;
+import org.tallystick.contract.AllowedWhilePaused;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractCodec;
@@ -125,7 +125,7 @@ public final class BatchContract extends RecordContract {
      *
      * <p>The call's sender is {@link #KEEPER}, so the contract cannot use the signing account's permissions.
      */
-    @AlwaysPossible // deadlines keep running while only this contract is paused
+    @AllowedWhilePaused // deadlines keep running while only this contract is paused
     @Label(in = "en", value = "Make a call of {contract} that is due.")
     @Label(in = "nl", value = "Voer een opdracht van {contract} uit waarvan de termijn is verstreken.")
     public record RunDue(
@@ -227,7 +227,7 @@ public final class BatchContract extends RecordContract {
         labels("en", BatchLabels.ENGLISH);
         labels("nl", BatchLabels.DUTCH);
         call(Batch.class, BatchContract::runAll);
-        act(RunDue.class, BatchContract::runDue);
+        voidCall(RunDue.class, BatchContract::runDue);
     }
 
     /** Returns the nested calls of a transaction; empty if it does not call this contract. */

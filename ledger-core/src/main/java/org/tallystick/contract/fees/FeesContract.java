@@ -102,14 +102,14 @@ public final class FeesContract extends RecordContract {
     }
 
     private final StateValue<Tariff> tariff = value("tariff", Tariff.class);
-    private final StateMap<Hash, AllowanceUse> allowances = lookup("allowances", Hash.class, AllowanceUse.class);
+    private final StateMap<Hash, AllowanceUse> allowances = unorderedTable("allowances", Hash.class, AllowanceUse.class);
 
     /** Creates a stateless instance. */
     public FeesContract() {
         super(ID.name(), VERSION);
         labels("en", FeesLabels.ENGLISH);
         labels("nl", FeesLabels.DUTCH);
-        act(SetFeeTerms.class, this::setTerms);
+        voidCall(SetFeeTerms.class, this::setTerms);
         query(CurrentTariff.class, (query, state) -> tariff.get(state).orElseThrow());
         query(BasePrice.class, (query, state) -> tariff.get(state).orElseThrow().priceAt(query.at()));
     }

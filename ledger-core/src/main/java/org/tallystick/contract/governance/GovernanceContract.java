@@ -188,8 +188,8 @@ public final class GovernanceContract extends RecordContract {
     final StateValue<Governance> governors = value("governors", Governance.class);
     final StateValue<LedgerConfig> before = value("before", LedgerConfig.class);
     final StateValue<ScheduledChange> scheduled = value("scheduled", ScheduledChange.class);
-    final StateMap<AccountId, OpenProposal> proposals = lookup("proposals", AccountId.class, OpenProposal.class);
-    private final StateMap<Candidate, Instant> readyUntil = lookup("readyUntil", Candidate.class, Instant.class);
+    final StateMap<AccountId, OpenProposal> proposals = unorderedTable("proposals", AccountId.class, OpenProposal.class);
+    private final StateMap<Candidate, Instant> readyUntil = unorderedTable("readyUntil", Candidate.class, Instant.class);
     final StateValue<LedgerConfig> decided = value("decided", LedgerConfig.class);
     // The time zone of "decided", stored separately so that a date costs one small read. Absent means UTC.
     final StateValue<String> timeZone = value("timeZone", String.class);
@@ -212,30 +212,30 @@ public final class GovernanceContract extends RecordContract {
         labels("nl", GovernanceLabels.DUTCH);
         this.engineCheck = Objects.requireNonNull(engineCheck, "requirement");
         call(Propose.class, this::propose);
-        act(Approve.class, this::approve);
-        act(Withdraw.class, (withdraw, context) -> {
+        voidCall(Approve.class, this::approve);
+        voidCall(Withdraw.class, (withdraw, context) -> {
             requireGovernor(context);
             drop(context, context.sender());
         });
-        act(
+        voidCall(
                 Retract.class,
                 (call, context) -> retractOrOppose(
                         call.proposer(), call.proposal(), open -> open.retractedBy(context.sender()), context));
-        act(
+        voidCall(
                 Oppose.class,
                 (call, context) -> retractOrOppose(
                         call.proposer(), call.proposal(), open -> open.opposedBy(context.sender()), context));
-        act(Ready.class, this::ready);
-        act(Execute.class, this::execute);
-        act(Change.AddValidator.class, this::change);
-        act(Change.RemoveValidator.class, this::change);
-        act(Change.ReplaceValidator.class, this::change);
-        act(Change.SetParameters.class, this::change);
-        act(Change.AddGovernor.class, this::change);
-        act(Change.RemoveGovernor.class, this::change);
-        act(Change.ReplaceGovernor.class, this::change);
-        act(Change.SetThresholds.class, this::change);
-        act(Change.SetDelay.class, this::change);
+        voidCall(Ready.class, this::ready);
+        voidCall(Execute.class, this::execute);
+        voidCall(Change.AddValidator.class, this::change);
+        voidCall(Change.RemoveValidator.class, this::change);
+        voidCall(Change.ReplaceValidator.class, this::change);
+        voidCall(Change.SetParameters.class, this::change);
+        voidCall(Change.AddGovernor.class, this::change);
+        voidCall(Change.RemoveGovernor.class, this::change);
+        voidCall(Change.ReplaceGovernor.class, this::change);
+        voidCall(Change.SetThresholds.class, this::change);
+        voidCall(Change.SetDelay.class, this::change);
         query(
                 Due.class,
                 (due, state) -> GovernanceState.proposals(state).stream()

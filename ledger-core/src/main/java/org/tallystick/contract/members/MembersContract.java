@@ -209,34 +209,34 @@ public final class MembersContract extends RecordContract {
     final StateValue<Directory> directory = value("directory", Directory.class);
 
     /** Member names by {@linkplain Organisation#number number}, so that calls can avoid reading the directory. */
-    final StateMap<Long, String> names = lookup("names", Long.class, String.class);
+    final StateMap<Long, String> names = unorderedTable("names", Long.class, String.class);
     /** The number of each account's organisation. The entry remains after that organisation is removed, but grants no access. */
-    final StateMap<AccountId, Long> accounts = lookup("accounts", AccountId.class, Long.class);
+    final StateMap<AccountId, Long> accounts = unorderedTable("accounts", AccountId.class, Long.class);
     /** The removal count of each account. */
-    final StateMap<AccountId, Long> removals = lookup("removals", AccountId.class, Long.class);
+    final StateMap<AccountId, Long> removals = unorderedTable("removals", AccountId.class, Long.class);
 
-    final StateMap<Payer, Limits> quotas = lookup("quotas", Payer.class, Limits.class);
-    final StateMap<Payer, Usage> usage = lookup("usage", Payer.class, Usage.class);
+    final StateMap<Payer, Limits> quotas = unorderedTable("quotas", Payer.class, Limits.class);
+    final StateMap<Payer, Usage> usage = unorderedTable("usage", Payer.class, Usage.class);
     final StateValue<Quota> defaultQuota = value("defaultQuota", Quota.class);
 
     /** The organisation number chosen by each account. The choice expires when that organisation is removed. */
-    private final StateMap<AccountId, Long> choices = lookup("choices", AccountId.class, Long.class);
+    private final StateMap<AccountId, Long> choices = unorderedTable("choices", AccountId.class, Long.class);
 
     /** Creates the contract. Instances are stateless. */
     public MembersContract() {
         super(ID.name(), VERSION);
         labels("en", MembersLabels.ENGLISH);
         labels("nl", MembersLabels.DUTCH);
-        act(AdmitOrganisation.class, this::admitOrganisation);
-        act(RemoveOrganisation.class, this::removeOrganisation);
-        act(AdmitNode.class, this::admitNode);
-        act(RemoveNode.class, this::removeNode);
-        act(AdmitAccount.class, this::admitAccount);
-        act(RemoveAccount.class, this::removeAccount);
-        act(ChooseOrganisation.class, this::chooseOrganisation);
-        act(SetDefaultQuota.class, this::setDefaultQuota);
-        act(SetQuota.class, this::setQuota);
-        act(SetAccountQuota.class, this::setAccountQuota);
+        voidCall(AdmitOrganisation.class, this::admitOrganisation);
+        voidCall(RemoveOrganisation.class, this::removeOrganisation);
+        voidCall(AdmitNode.class, this::admitNode);
+        voidCall(RemoveNode.class, this::removeNode);
+        voidCall(AdmitAccount.class, this::admitAccount);
+        voidCall(RemoveAccount.class, this::removeAccount);
+        voidCall(ChooseOrganisation.class, this::chooseOrganisation);
+        voidCall(SetDefaultQuota.class, this::setDefaultQuota);
+        voidCall(SetQuota.class, this::setQuota);
+        voidCall(SetAccountQuota.class, this::setAccountQuota);
         query(AllQuotas.class, (all, state) -> QuotaState.all(state));
         query(QuotaOf.class, MembersContract::quotaOf);
         query(AllMembers.class, (all, state) -> MembersState.directory(state));

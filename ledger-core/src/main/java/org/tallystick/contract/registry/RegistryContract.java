@@ -342,24 +342,24 @@ public final class RegistryContract extends RecordContract {
     public record Name(@MaxBytes(64) String name) {}
 
     final StateValue<Versions> versions = value("versions", Versions.class);
-    final StateMap<Name, Progress> progress = lookup("progress", Name.class, Progress.class);
+    final StateMap<Name, Progress> progress = unorderedTable("progress", Name.class, Progress.class);
     final CodeTables code = new CodeTables(
             value("uploads", Uploads.class),
-            lookup("parts", PartKey.class, Bytes.class),
-            lookup("released", Hash.class, ReleasedCode.class));
-    final StateMap<Hash, Releases> proposals = lookup("proposals", Hash.class, Releases.class);
+            unorderedTable("parts", PartKey.class, Bytes.class),
+            unorderedTable("released", Hash.class, ReleasedCode.class));
+    final StateMap<Hash, Releases> proposals = unorderedTable("proposals", Hash.class, Releases.class);
 
     /** Creates the contract. Instances are stateless. */
     public RegistryContract() {
         super(ID.name(), VERSION);
         labels("en", RegistryLabels.ENGLISH);
         labels("nl", RegistryLabels.DUTCH);
-        act(UploadPart.class, this::upload);
-        act(RemoveUpload.class, this::removeUpload);
-        act(Release.class, this::release);
-        act(CancelRelease.class, this::cancel);
-        act(Announce.class, this::announce);
-        act(EndGracePeriod.class, this::endGracePeriod);
+        voidCall(UploadPart.class, this::upload);
+        voidCall(RemoveUpload.class, this::removeUpload);
+        voidCall(Release.class, this::release);
+        voidCall(CancelRelease.class, this::cancel);
+        voidCall(Announce.class, this::announce);
+        voidCall(EndGracePeriod.class, this::endGracePeriod);
         query(ReleasesOf.class, (of, state) -> RegistryState.releasesOf(state, of.proposal()));
         query(
                 ProposalOfCode.class,
@@ -399,7 +399,7 @@ public final class RegistryContract extends RecordContract {
         requireGovernors(context);
         Versions all = RegistryState.versions(context);
         requireFittingKind(release);
-        context.requireNotOvertaken(CANCELLATION, subjectOf(release));
+        context.approvals().requireNotSuperseded(CANCELLATION, subjectOf(release));
         int activeVersion = release.isProtocol()
                 ? ((SystemContext) context).config().parameters().protocol()
                 : all.versionOf(release.name());
@@ -422,7 +422,7 @@ public final class RegistryContract extends RecordContract {
                 .map(context.timestamp()::plus);
         progress.put(context, new Name(release.name()), new Progress(List.of(), List.of(), graceEndsAt));
         versions.set(context, all.with(release));
-        context.noteAct(RELEASE, Bytes.utf8(release.name()));
+        context.approvals().recordAction(RELEASE, Bytes.utf8(release.name()));
         context.emit(new Released(release));
     }
 
@@ -462,11 +462,11 @@ public final class RegistryContract extends RecordContract {
         Versions all = RegistryState.versions(context);
         Release release = all.next(call.name()).orElseThrow(() -> new ContractRevert(new UnknownRelease(call.name())));
         // the proposers were referring to an earlier release
-        context.requireNotOvertaken(RELEASE, Bytes.utf8(call.name()));
+        context.approvals().requireNotSuperseded(RELEASE, Bytes.utf8(call.name()));
         versions.set(context, all.without(release));
         progress.remove(context, new Name(call.name()));
         release.code().ifPresent(hash -> code.stateKeys(context, hash).forEach(context::delete));
-        context.noteAct(CANCELLATION, subjectOf(release));
+        context.approvals().recordAction(CANCELLATION, subjectOf(release));
         context.emit(new Cancelled(release));
     }
 

@@ -89,17 +89,17 @@ public final class StakingContract extends RecordContract {
     private final StakingTables tables = new StakingTables(
             value("terms", StakingTerms.class),
             table("candidates", AccountId.class, Candidate.class),
-            lookup("keys", PublicKey.class, AccountId.class),
-            lookup("names", Hash.class, AccountId.class),
-            lookup("pools", AccountId.class, Pool.class),
+            unorderedTable("keys", PublicKey.class, AccountId.class),
+            unorderedTable("names", Hash.class, AccountId.class),
+            unorderedTable("pools", AccountId.class, Pool.class),
             table("ranks", AccountId.class, Rank.class),
-            lookup("earnings", AccountId.class, Earnings.class),
+            unorderedTable("earnings", AccountId.class, Earnings.class),
             table("delegations", Position.class, Delegation.class),
             table("exits", Exit.class, Pool.class),
             table("unbondings", Departure.class, Unbonding.class),
             table("eras", Long.class, Era.class),
-            lookup("offences", Offence.class, Amount.class),
-            lookup("lastBlocks", PublicKey.class, Long.class),
+            unorderedTable("offences", Offence.class, Amount.class),
+            unorderedTable("lastBlocks", PublicKey.class, Long.class),
             table("downtimes", PublicKey.class, Downtime.class),
             value("round", Round.class),
             value("leftOver", Amount.class),
@@ -128,20 +128,20 @@ public final class StakingContract extends RecordContract {
         labels("en", StakingLabels.ENGLISH);
         labels("nl", StakingLabels.DUTCH);
         offences = new SlashingRules(tables, registry, eras, Objects.requireNonNull(evidenceCheck, "judge"));
-        act(Register.class, (call, context) -> {
+        voidCall(Register.class, (call, context) -> {
             registry.register(call, (SystemContext) context);
             stakes.bond(new Bond(context.sender(), call.stake()), (SystemContext) context);
         });
-        act(Bond.class, (call, context) -> stakes.bond(call, (SystemContext) context));
-        act(Unbond.class, (call, context) -> stakes.unbond(call, (SystemContext) context));
+        voidCall(Bond.class, (call, context) -> stakes.bond(call, (SystemContext) context));
+        voidCall(Unbond.class, (call, context) -> stakes.unbond(call, (SystemContext) context));
         call(Withdraw.class, (call, context) -> stakes.withdraw(call, (SystemContext) context));
         call(Claim.class, (call, context) -> stakes.claim(call, (SystemContext) context));
-        act(Resume.class, (call, context) -> registry.resume(context));
-        act(OpenRound.class, (call, context) -> rounds.open(call, (SystemContext) context));
-        act(AnnounceReady.class, (call, context) -> rounds.announce(call, (SystemContext) context));
-        act(ExtendRound.class, (call, context) -> rounds.extend(call, (SystemContext) context));
-        act(CloseRound.class, (call, context) -> rounds.close(call, (SystemContext) context));
-        act(Report.class, (call, context) -> offences.report(call, (SystemContext) context));
+        voidCall(Resume.class, (call, context) -> registry.resume(context));
+        voidCall(OpenRound.class, (call, context) -> rounds.open(call, (SystemContext) context));
+        voidCall(AnnounceReady.class, (call, context) -> rounds.announce(call, (SystemContext) context));
+        voidCall(ExtendRound.class, (call, context) -> rounds.extend(call, (SystemContext) context));
+        voidCall(CloseRound.class, (call, context) -> rounds.close(call, (SystemContext) context));
+        voidCall(Report.class, (call, context) -> offences.report(call, (SystemContext) context));
         StakingViews views = new StakingViews(tables, registry, eras, rewards, stakes, rounds);
         query(CurrentTerms.class, (query, state) -> tables.terms(state));
         query(Overview.class, (query, state) -> views.summary(state));

@@ -242,8 +242,8 @@ public final class KeyValueContract extends RecordContract {
     public record Entry(Content content, long version, AccountId owner, AccountId sender, Instant time) {}
 
     private final StateMap<Key, Entry> entries = table("entries", Key.class, Entry.class);
-    private final StateMap<Name, Long> versions = lookup("versions", Name.class, Long.class);
-    private final WriteAccessRules access = new WriteAccessRules(lookup("stores", Name.class, WriteAccess.class));
+    private final StateMap<Name, Long> versions = unorderedTable("versions", Name.class, Long.class);
+    private final WriteAccessRules access = new WriteAccessRules(unorderedTable("stores", Name.class, WriteAccess.class));
 
     /** Creates the contract. Instances are stateless. */
     public KeyValueContract() {
@@ -253,11 +253,11 @@ public final class KeyValueContract extends RecordContract {
         call(Put.class, this::put);
         call(Delete.class, this::delete);
         call(SetKeyOwner.class, this::setKeyOwner);
-        act(
+        voidCall(
                 SetWriter.class,
                 (call, context) -> access.setWriter(context, call.store(), call.account(), call.allowed()));
-        act(SetOpen.class, (call, context) -> access.setOpen(context, call.store(), call.open()));
-        act(SetOwner.class, (call, context) -> access.setOwner(context, call.store(), call.owner()));
+        voidCall(SetOpen.class, (call, context) -> access.setOpen(context, call.store(), call.open()));
+        voidCall(SetOwner.class, (call, context) -> access.setOwner(context, call.store(), call.owner()));
         query(Get.class, (query, state) -> find(state, new Key(query.store(), query.key())));
         query(ListKeys.class, this::list);
         query(AccessTo.class, (query, state) -> access.find(state, query.store()));

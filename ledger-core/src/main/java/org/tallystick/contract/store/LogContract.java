@@ -153,9 +153,9 @@ public final class LogContract extends RecordContract {
     /** The value of the table {@code entries}. */
     public record Entry(Content content, AccountId sender, Instant time, Hash transaction) {}
 
-    private final StateMap<Position, Entry> entries = lookup("entries", Position.class, Entry.class);
-    private final StateMap<Name, Long> sizes = lookup("sizes", Name.class, Long.class);
-    private final WriteAccessRules access = new WriteAccessRules(lookup("logs", Name.class, WriteAccess.class));
+    private final StateMap<Position, Entry> entries = unorderedTable("entries", Position.class, Entry.class);
+    private final StateMap<Name, Long> sizes = unorderedTable("sizes", Name.class, Long.class);
+    private final WriteAccessRules access = new WriteAccessRules(unorderedTable("logs", Name.class, WriteAccess.class));
 
     /** Creates the contract. Instances are stateless. */
     public LogContract() {
@@ -163,9 +163,9 @@ public final class LogContract extends RecordContract {
         labels("en", StoreLabels.ENGLISH + StoreLabels.LOG_ENGLISH);
         labels("nl", StoreLabels.DUTCH + StoreLabels.LOG_DUTCH);
         call(Append.class, this::append);
-        act(SetWriter.class, (call, context) -> access.setWriter(context, call.log(), call.account(), call.allowed()));
-        act(SetOpen.class, (call, context) -> access.setOpen(context, call.log(), call.open()));
-        act(SetOwner.class, (call, context) -> access.setOwner(context, call.log(), call.owner()));
+        voidCall(SetWriter.class, (call, context) -> access.setWriter(context, call.log(), call.account(), call.allowed()));
+        voidCall(SetOpen.class, (call, context) -> access.setOpen(context, call.log(), call.open()));
+        voidCall(SetOwner.class, (call, context) -> access.setOwner(context, call.log(), call.owner()));
         query(Get.class, (query, state) -> entryAt(state, query.log(), query.index()));
         query(Read.class, this::read);
         query(SizeOf.class, (query, state) -> sizeOf(state, query.log()));

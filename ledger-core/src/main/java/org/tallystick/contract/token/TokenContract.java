@@ -103,8 +103,8 @@ public final class TokenContract extends RecordContract {
     /** Table key for a balance. */
     public record Holding(Hash asset, AccountId account) {}
 
-    private final StateMap<Holding, Amount> balances = lookup("balances", Holding.class, Amount.class);
-    private final StateMap<Hash, Asset> assets = lookup("assets", Hash.class, Asset.class);
+    private final StateMap<Holding, Amount> balances = unorderedTable("balances", Holding.class, Amount.class);
+    private final StateMap<Hash, Asset> assets = unorderedTable("assets", Hash.class, Asset.class);
 
     /** Creates the contract. Instances are stateless. */
     public TokenContract() {
@@ -112,7 +112,7 @@ public final class TokenContract extends RecordContract {
         labels("en", TokenLabels.ENGLISH);
         labels("nl", TokenLabels.DUTCH);
         call(Issue.class, this::issue);
-        act(Transfer.class, this::transfer);
+        voidCall(Transfer.class, this::transfer);
         query(
                 BalanceOf.class,
                 (query, state) -> balances.get(state, new Holding(query.asset(), query.account()))

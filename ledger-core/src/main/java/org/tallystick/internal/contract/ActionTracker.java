@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.ApprovalContext;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateReader;
@@ -16,7 +17,7 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 
 /**
- * Tracks the last action per kind and subject ({@link CallContext#noteAct}), so that a stale order or proposal cannot undo it.
+ * Tracks the last action per kind and subject ({@link ApprovalContext#recordAction}), so that a stale order or proposal cannot undo it.
  * Stored in the library's table of the contract's own state.
  */
 public final class ActionTracker {
@@ -84,7 +85,7 @@ public final class ActionTracker {
 
     /** Records, for metrics, that an organisation has shortened a retention or cancellation period of its attachments. */
     public static void recordShortening(CallContext context, String organisation) {
-        context.noteAct(SHORTENING, Bytes.utf8(organisation));
+        context.approvals().recordAction(SHORTENING, Bytes.utf8(organisation));
     }
 
     /** Returns the time of the last such shortening, from the state of the {@code attachments} contract. */
@@ -93,7 +94,7 @@ public final class ActionTracker {
                 .filter(time -> time.toEpochMilli() != NEVER);
     }
 
-    /** Whether {@link CallContext#requireNotOvertaken} would revert. */
+    /** Whether {@link ApprovalContext#requireNotSuperseded} would revert. */
     public static boolean isOvertaken(CallContext context, String kind, Bytes subject) {
         return isOvertaken(context, context, kind, subject);
     }
@@ -116,18 +117,18 @@ public final class ActionTracker {
 
     /** Records an action for {@link #requireNotOverruled}. */
     public static void recordWithRank(CallContext context, String kind, Bytes subject) {
-        context.noteAct(kind, subject);
+        context.approvals().recordAction(kind, subject);
         if (context.sender().equals(SystemAccounts.GOVERNANCE)) {
-            context.noteAct(kind + BY_GOVERNORS, subject);
+            context.approvals().recordAction(kind + BY_GOVERNORS, subject);
         }
     }
 
     /**
-     * Like {@link CallContext#requireNotOvertaken}, but only a governance action supersedes a proposal. Otherwise a single
+     * Like {@link ApprovalContext#requireNotSuperseded}, but only a governance action supersedes a proposal. Otherwise a single
      * gatekeeper, admin or controller could veto it.
      */
     public static void requireNotOverruled(CallContext context, String kind, Bytes subject) throws ContractRevert {
-        context.requireNotOvertaken(overruling(context, kind), subject);
+        context.approvals().requireNotSuperseded(overruling(context, kind), subject);
     }
 
     /** Like {@link #requireNotOverruled}, for an action recorded by another contract. */

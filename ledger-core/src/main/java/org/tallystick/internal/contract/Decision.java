@@ -19,7 +19,7 @@ public record Decision(Hash id, Instant preparedAt, List<AccountId> approvers) {
 
     /** Stores the time of the sender's new proposal in the state of the {@code governance} contract. */
     public static void recordProposal(CallContext governance) {
-        governance.noteAct(PROPOSAL, governance.sender().hash().toBytes());
+        governance.approvals().recordAction(PROPOSAL, governance.sender().hash().toBytes());
     }
 
     /** The decision on an open proposal. */

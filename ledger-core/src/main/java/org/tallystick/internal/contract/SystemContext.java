@@ -3,6 +3,7 @@ package org.tallystick.internal.contract;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.contract.ApprovalContext;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.EncodedCall;
@@ -19,7 +20,7 @@ import org.tallystick.model.LedgerConfig;
  * Privileged extension of {@link CallContext} for built-in contracts. If any other contract uses it to change state, its call
  * fails.
  */
-public interface SystemContext extends CallContext {
+public interface SystemContext extends CallContext, ApprovalContext {
     /** The scope of a role that covers all other scopes. */
     String GLOBAL_SCOPE = "";
 
@@ -119,12 +120,17 @@ public interface SystemContext extends CallContext {
     }
 
     @Override
-    default void noteAct(String kind, Bytes subject) {
+    default ApprovalContext approvals() {
+        return this;
+    }
+
+    @Override
+    default void recordAction(String kind, Bytes subject) {
         ActionTracker.note(this, kind, subject);
     }
 
     @Override
-    default void requireNotOvertaken(String kind, Bytes subject) throws ContractRevert {
+    default void requireNotSuperseded(String kind, Bytes subject) throws ContractRevert {
         if (ActionTracker.isOvertaken(this, kind, subject)) {
             throw ActionTracker.overtaken();
         }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.tallystick.bridge.BridgeContract;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.StateKeys;
+import org.tallystick.contract.BridgeContext;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Deposit;
@@ -59,7 +60,7 @@ import org.tallystick.model.Transaction;
  *
  * <p>Single-use, and confined to the thread that runs the call.
  */
-final class ContractCallContext implements SystemContext {
+final class ContractCallContext implements SystemContext, BridgeContext {
     private final ContractSet contracts;
     private final Hash id;
     private final Transaction transaction;
@@ -509,6 +510,11 @@ final class ContractCallContext implements SystemContext {
     }
 
     // Bridge
+
+    @Override
+    public BridgeContext bridge() {
+        return this;
+    }
 
     /** Has the bridge contract check an event of another ledger, in a nested call whose sender is this contract. */
     @Override

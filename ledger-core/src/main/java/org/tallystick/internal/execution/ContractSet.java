@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.api.QueryFailedException;
-import org.tallystick.contract.AlwaysPossible;
+import org.tallystick.contract.AllowedWhilePaused;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractCodec;
@@ -175,7 +175,7 @@ public record ContractSet(
     /** Reverts a call to a contract that is paused at the given time. */
     void requireRunning(ContractId contract, Object call, Instant now, Function<HashedKey, Bytes> state)
             throws ContractRevert {
-        if (has(AccessContract.ID) && (call == null || !call.getClass().isAnnotationPresent(AlwaysPossible.class))) {
+        if (has(AccessContract.ID) && (call == null || !call.getClass().isAnnotationPresent(AllowedWhilePaused.class))) {
             String name = call instanceof Record ? call.getClass().getSimpleName() : "";
             BuiltInContracts.access()
                     .answer(

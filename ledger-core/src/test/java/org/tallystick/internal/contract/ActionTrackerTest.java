@@ -83,7 +83,7 @@ class ActionTrackerTest {
     void anActOvertakesWhatWasPreparedInItsBlockOrBefore() {
         assertThat(isOvertaken(prepared("before any act", 0))).isFalse();
 
-        direct(10).noteAct(BLOCK, CARD);
+        direct(10).approvals().recordAction(BLOCK, CARD);
 
         assertThat(isOvertaken(prepared("earlier", 9))).isTrue();
         assertThat(isOvertaken(prepared("in the same block", 10))).isTrue();
@@ -92,7 +92,7 @@ class ActionTrackerTest {
 
     @Test
     void whatHasNotWaitedIsNeverOvertaken() {
-        direct(10).noteAct(BLOCK, CARD);
+        direct(10).approvals().recordAction(BLOCK, CARD);
         Decision immediate = prepared("proposal", 10);
 
         assertThat(ActionTracker.isOvertaken(direct(10), BLOCK, CARD)).isFalse();
@@ -104,8 +104,8 @@ class ActionTrackerTest {
     @Test
     void theStepsOfAnOrderOvertakeOnlyOtherOrders() {
         Decision order = prepared("order", 10);
-        step(OFFICE, order, 20).noteAct(BLOCK, CARD);
-        step(OFFICE, order, 30).noteAct(BLOCK, CARD);
+        step(OFFICE, order, 20).approvals().recordAction(BLOCK, CARD);
+        step(OFFICE, order, 30).approvals().recordAction(BLOCK, CARD);
 
         assertThat(isOvertaken(order)).isFalse();
         assertThat(isOvertaken(prepared("other", 30))).isTrue();
@@ -114,9 +114,9 @@ class ActionTrackerTest {
     @Test
     void anOrderHidesNoLaterActBehindItsOwn() {
         Decision order = prepared("order", 10);
-        direct(15).noteAct(BLOCK, CARD);
-        step(OFFICE, order, 20).noteAct(BLOCK, CARD);
-        step(OFFICE, order, 30).noteAct(BLOCK, CARD);
+        direct(15).approvals().recordAction(BLOCK, CARD);
+        step(OFFICE, order, 20).approvals().recordAction(BLOCK, CARD);
+        step(OFFICE, order, 30).approvals().recordAction(BLOCK, CARD);
 
         assertThat(isOvertaken(order)).isTrue();
     }
@@ -124,10 +124,10 @@ class ActionTrackerTest {
     @Test
     void eachKindAndSubjectHasOneRowOfItsOwn() {
         for (long time : List.of(10L, 20L)) {
-            direct(time).noteAct("blockc", Bytes.utf8("ard"));
-            direct(time).noteAct("card", Bytes.utf8(BLOCK));
-            direct(time).noteAct(BLOCK, Bytes.EMPTY);
-            direct(time).noteAct(BLOCK, Bytes.wrap(new byte[CallContext.MAX_KEY + 1]));
+            direct(time).approvals().recordAction("blockc", Bytes.utf8("ard"));
+            direct(time).approvals().recordAction("card", Bytes.utf8(BLOCK));
+            direct(time).approvals().recordAction(BLOCK, Bytes.EMPTY);
+            direct(time).approvals().recordAction(BLOCK, Bytes.wrap(new byte[CallContext.MAX_KEY + 1]));
         }
 
         assertThat(isOvertaken(prepared("order", 0))).isFalse();
@@ -178,7 +178,7 @@ class ActionTrackerTest {
 
     @Test
     void aRowThatTheContractHasOverwrittenIsNotTakenForNoAct() {
-        direct(10).noteAct(BLOCK, CARD);
+        direct(10).approvals().recordAction(BLOCK, CARD);
         state.replaceAll((key, value) -> Bytes.EMPTY);
 
         assertThatIllegalStateException().isThrownBy(() -> isOvertaken(prepared("order", 0)));

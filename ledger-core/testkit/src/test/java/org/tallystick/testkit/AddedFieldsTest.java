@@ -48,7 +48,7 @@ class AddedFieldsTest {
 
         First() {
             super("shop", 1);
-            act(Put.class, (put, context) -> {
+            voidCall(Put.class, (put, context) -> {
                 items.put(context, put.id(), put.item());
                 context.emit(new Stored(List.of(put.item()), put.id()));
             });
@@ -80,7 +80,7 @@ class AddedFieldsTest {
 
         Second() {
             super("shop", 2);
-            act(Put.class, (put, context) -> {
+            voidCall(Put.class, (put, context) -> {
                 items.put(context, put.id(), put.item());
                 context.emit(new Stored(List.of(put.item()), put.id()));
             });

@@ -53,7 +53,7 @@ class CollectionFieldsTest {
 
         Depot(Settings settings) {
             super("depot", 1, settings);
-            act(Put.class, (put, context) -> bins.put(context, put.id(), put.bin()));
+            voidCall(Put.class, (put, context) -> bins.put(context, put.id(), put.bin()));
             call(Count.class, (count, context) -> {
                 Map<String, Long> counts = new TreeMap<>(Comparator.reverseOrder());
                 counts.putAll(bins.get(context, count.id()).orElseThrow().counts());
@@ -86,7 +86,7 @@ class CollectionFieldsTest {
 
         Letters() {
             super("letters", 1);
-            act(Send.class, (send, context) -> {});
+            voidCall(Send.class, (send, context) -> {});
         }
     }
 

@@ -40,7 +40,7 @@ class DeclaredRecordsTest {
 
         public Careless() {
             super("careless", 1);
-            act(Pay.class, (pay, context) -> {
+            voidCall(Pay.class, (pay, context) -> {
                 context.emit(new Inside());
                 context.emit(new Outside(pay.cents()));
                 context.emit(new Deeper.Hidden());
@@ -61,7 +61,7 @@ class DeclaredRecordsTest {
 
         public Desk() {
             super("desk", 1);
-            act(Apply.class, (apply, context) -> {});
+            voidCall(Apply.class, (apply, context) -> {});
         }
     }
 

@@ -53,7 +53,7 @@ class HarnessBatchTest {
 
         public Alarm() {
             super("alarm", 1);
-            act(Ring.class, (ring, context) -> hasRung.set(context, true));
+            voidCall(Ring.class, (ring, context) -> hasRung.set(context, true));
             query(
                     Due.class,
                     (due, state) ->

@@ -39,7 +39,7 @@ class HarnessGroupTest {
         public Schnorr() {
             super("schnorr", 1);
             call(Prove.class, Schnorr::prove);
-            act(Inspect.class, Schnorr::inspect);
+            voidCall(Inspect.class, Schnorr::inspect);
         }
 
         private static boolean prove(Prove proof, CallContext context) {

@@ -31,7 +31,7 @@ class ReleasedSchemasTest {
 
         Shop() {
             super("shop", 1);
-            act(Order.class, (order, context) -> {});
+            voidCall(Order.class, (order, context) -> {});
         }
     }
 
@@ -48,7 +48,7 @@ class ReleasedSchemasTest {
 
         Changed(int version) {
             super("shop", version);
-            act(Order.class, (order, context) -> {});
+            voidCall(Order.class, (order, context) -> {});
         }
     }
 
@@ -81,7 +81,7 @@ class ReleasedSchemasTest {
             if (listed) {
                 table("goods", Long.class, value);
             } else {
-                lookup("goods", Long.class, value);
+                unorderedTable("goods", Long.class, value);
             }
         }
     }

@@ -72,7 +72,7 @@ class SchemaWordingTest {
             super("pool", 1);
             labels("nl", dutch);
             table("prices", Long.class, Price.class);
-            act(Collect.class, (collect, context) -> {});
+            voidCall(Collect.class, (collect, context) -> {});
             query(Last.class, (last, state) -> Optional.empty());
         }
     }

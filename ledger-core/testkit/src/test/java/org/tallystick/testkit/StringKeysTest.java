@@ -60,7 +60,7 @@ class StringKeysTest {
 
         Assets() {
             super("assets", 1);
-            act(Put.class, (put, context) -> {
+            voidCall(Put.class, (put, context) -> {
                 Asset asset = put.asset();
                 assets.put(context, asset.id(), asset);
                 if (asset.owner().length() < 100) {
@@ -68,8 +68,8 @@ class StringKeysTest {
                 }
                 context.emit(new Stored(asset, 0));
             });
-            act(Delete.class, (delete, context) -> assets.remove(context, delete.id()));
-            act(Import.class, (lines, context) -> {});
+            voidCall(Delete.class, (delete, context) -> assets.remove(context, delete.id()));
+            voidCall(Import.class, (lines, context) -> {});
             query(OwnerOf.class, (of, state) -> {
                 Optional<Asset> asset = assets.get(state, of.id());
                 require(asset.isPresent(), new NotFound(of.id()));

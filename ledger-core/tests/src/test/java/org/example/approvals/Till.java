@@ -51,17 +51,17 @@ public final class Till extends RecordContract {
             }
             return noise.answer();
         });
-        act(File.class, (file, context) -> {});
+        voidCall(File.class, (file, context) -> {});
         query(Total.class, (ask, state) -> total.get(state).orElse(0L));
     }
 
     private long pay(Pay pay, CallContext context) throws ContractRevert {
-        context.requireApproval();
+        context.approvals().requireApproval();
         context.requireRole("payer", "delft", Amount.ZERO);
         long after = total.get(context).orElse(0L) + pay.cents();
         total.set(context, after);
         Optional<Ordered> ordered =
-                context.order().map(order -> new Ordered(order.id(), order.preparer(), order.approver()));
+                context.approvals().order().map(order -> new Ordered(order.id(), order.preparer(), order.approver()));
         context.emit(new Paid(pay.cents(), context.sender(), ordered));
         require(pay.cents() >= 0, new Negative(pay.cents()));
         return after;

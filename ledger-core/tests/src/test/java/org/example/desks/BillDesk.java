@@ -14,6 +14,6 @@ public final class BillDesk extends RecordContract {
 
     public BillDesk() {
         super("bill-desk", 1);
-        act(KeepBill.class, (call, context) -> {});
+        voidCall(KeepBill.class, (call, context) -> {});
     }
 }

@@ -22,9 +22,9 @@ public final class NoteDesk extends RecordContract {
 
     public NoteDesk() {
         super("note-desk", 1);
-        act(KeepBill.class, (call, context) -> {});
-        act(KeepLetter.class, (call, context) -> {});
-        act(Refuse.class, (call, context) -> {
+        voidCall(KeepBill.class, (call, context) -> {});
+        voidCall(KeepLetter.class, (call, context) -> {});
+        voidCall(Refuse.class, (call, context) -> {
             throw new ContractRevert("refused", "the desk does not want it");
         });
     }

@@ -53,8 +53,8 @@ public abstract class Invoices extends RecordContract {
 
     Invoices(int version) {
         super("invoices", version);
-        act(Put.class, (put, context) -> invoices.put(context, put.id(), put.invoice()));
-        act(Remove.class, (remove, context) -> invoices.remove(context, remove.id()));
+        voidCall(Put.class, (put, context) -> invoices.put(context, put.id(), put.invoice()));
+        voidCall(Remove.class, (remove, context) -> invoices.remove(context, remove.id()));
         call(
                 Quote.class,
                 (quote, context) -> new Quoted(

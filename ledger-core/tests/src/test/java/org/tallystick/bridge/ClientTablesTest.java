@@ -30,10 +30,10 @@ class ClientTablesTest {
 
     private static final class TablesOnly extends RecordContract {
         final ClientTables tables = new ClientTables(
-                lookup("clients", ClientKey.class, Client.class),
-                lookup("names", Hash.class, String.class),
-                lookup("offers", Hash.class, Bytes.class),
-                lookup("epochs", EpochKey.class, Epoch.class));
+                unorderedTable("clients", ClientKey.class, Client.class),
+                unorderedTable("names", Hash.class, String.class),
+                unorderedTable("offers", Hash.class, Bytes.class),
+                unorderedTable("epochs", EpochKey.class, Epoch.class));
 
         TablesOnly() {
             super("tables", 1);

@@ -83,7 +83,7 @@ public final class Hazards extends RecordContract {
     private static final Comparator<Integer> HEAVY = Comparator.comparingLong(number -> number + spin(10_000));
     private static final Comparator<Integer> LONG_CHAIN = chainOf((unusedFirst, unusedSecond) -> 0);
 
-    private final StateMap<Long, Texts> table = lookup("table", Long.class, Texts.class);
+    private final StateMap<Long, Texts> table = unorderedTable("table", Long.class, Texts.class);
 
     /** Registers the rules. */
     public Hazards() {

@@ -61,6 +61,6 @@ public final class Shelter extends RecordContract {
 
     Shelter() {
         super("shelter", 1);
-        act(Feed.class, (feed, context) -> context.emit(new Fed(feed.animal())));
+        voidCall(Feed.class, (feed, context) -> context.emit(new Fed(feed.animal())));
     }
 }

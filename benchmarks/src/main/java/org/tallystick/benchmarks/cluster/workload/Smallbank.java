@@ -59,19 +59,19 @@ public final class Smallbank extends RecordContract {
     /** The balance would fall below zero. */
     public record InsufficientFunds(long balance) implements Reason {}
 
-    private final StateMap<Integer, String> names = lookup("accounts", Integer.class, String.class);
-    private final StateMap<Integer, Long> savings = lookup("savings", Integer.class, Long.class);
-    private final StateMap<Integer, Long> checking = lookup("checking", Integer.class, Long.class);
+    private final StateMap<Integer, String> names = unorderedTable("accounts", Integer.class, String.class);
+    private final StateMap<Integer, Long> savings = unorderedTable("savings", Integer.class, Long.class);
+    private final StateMap<Integer, Long> checking = unorderedTable("checking", Integer.class, Long.class);
 
     /** Registers the call and query handlers. */
     public Smallbank() {
         super("smallbank", 1);
-        act(Open.class, this::open);
-        act(DepositChecking.class, this::depositChecking);
-        act(TransactSavings.class, this::transactSavings);
-        act(Amalgamate.class, this::amalgamate);
-        act(WriteCheck.class, this::writeCheck);
-        act(SendPayment.class, this::sendPayment);
+        voidCall(Open.class, this::open);
+        voidCall(DepositChecking.class, this::depositChecking);
+        voidCall(TransactSavings.class, this::transactSavings);
+        voidCall(Amalgamate.class, this::amalgamate);
+        voidCall(WriteCheck.class, this::writeCheck);
+        voidCall(SendPayment.class, this::sendPayment);
         query(Balance.class, (query, state) -> funds(state, query.customer()).map(Smallbank::total));
         query(FundsOf.class, (query, state) -> funds(state, query.customer()));
     }

@@ -38,13 +38,13 @@ public final class YcsbContract extends RecordContract {
     /** The record or the field does not exist. */
     public record UnknownField(int key, int field) implements Reason {}
 
-    private final StateMap<Integer, Row> rows = lookup("usertable", Integer.class, Row.class);
+    private final StateMap<Integer, Row> rows = unorderedTable("usertable", Integer.class, Row.class);
 
     /** Registers the call and query handlers. */
     public YcsbContract() {
         super("ycsb", 1);
-        act(Insert.class, this::insert);
-        act(Update.class, this::update);
+        voidCall(Insert.class, this::insert);
+        voidCall(Update.class, this::update);
         query(Read.class, (read, state) -> rows.get(state, read.key()));
     }
 

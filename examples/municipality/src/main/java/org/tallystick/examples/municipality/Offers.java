@@ -110,26 +110,26 @@ public final class Offers extends RecordContract {
     /** The catalogue has {@link #MAX_PRODUCTS} products, or this one already. */
     public record CatalogueFull() implements Reason {}
 
-    private final StateMap<Scheme, Offer> offers = lookup("offers", Scheme.class, Offer.class);
+    private final StateMap<Scheme, Offer> offers = unorderedTable("offers", Scheme.class, Offer.class);
 
-    private final StateMap<Payee, Catalogue> catalogues = lookup("catalogues", Payee.class, Catalogue.class);
+    private final StateMap<Payee, Catalogue> catalogues = unorderedTable("catalogues", Payee.class, Catalogue.class);
 
     /** Version 1. */
     public Offers() {
         super("offers", 1);
         labels("en", ENGLISH);
         labels("nl", DUTCH);
-        act(Describe.class, (call, context) -> {
+        voidCall(Describe.class, (call, context) -> {
             context.requireRole(Entitlement.ISSUER, call.scheme().name(), Amount.ZERO);
-            context.requireApproval();
+            context.approvals().requireApproval();
             require(offers.get(context, call.scheme()).isEmpty(), new AlreadyDescribed());
             offers.put(context, call.scheme(), call.offer());
             context.emit(new Described(call.scheme(), call.offer()));
         });
         query(OfferOf.class, (query, context) -> offers.get(context, query.scheme()));
-        act(NameProduct.class, (call, context) -> {
+        voidCall(NameProduct.class, (call, context) -> {
             context.requireRole(Entitlement.ISSUER, call.seller().scheme().name(), Amount.ZERO);
-            context.requireApproval();
+            context.approvals().requireApproval();
             List<CatalogueItem> items =
                     new ArrayList<>(catalogueOf(context, call.seller()).items());
             boolean isNew = items.stream()

@@ -152,7 +152,7 @@ class EventRelayTest {
 
         public TidyInbox() {
             super("inbox", 1);
-            act(Receive.class, (call, context) -> context.accept(call.letter(), "delft", "outbox"));
+            voidCall(Receive.class, (call, context) -> context.bridge().accept(call.letter(), "delft", "outbox"));
         }
     }
 

@@ -316,31 +316,31 @@ public final class DossierContract extends RecordContract {
         super("dossiers", 1);
         labels("en", DossierLabels.ENGLISH);
         labels("nl", DossierLabels.DUTCH);
-        StateMap<Keeping, Counters> counters = lookup("counters", Keeping.class, Counters.class);
+        StateMap<Keeping, Counters> counters = unorderedTable("counters", Keeping.class, Counters.class);
         JournalRules journal = new JournalRules(
                 counters,
-                lookup("entries", Numbered.class, JournalEntry.class),
-                lookup("touches", Touch.class, Touched.class),
-                lookup("intents", IntentId.class, Numbered.class),
-                lookup("tokens", DossierId.class, Hash.class),
+                unorderedTable("entries", Numbered.class, JournalEntry.class),
+                unorderedTable("touches", Touch.class, Touched.class),
+                unorderedTable("intents", IntentId.class, Numbered.class),
+                unorderedTable("tokens", DossierId.class, Hash.class),
                 table("followed", DossierId.class, Boolean.class));
         DossierRules dossiers = new DossierRules(
                 journal,
-                lookup("heads", DossierId.class, DossierHead.class),
-                lookup("versions", VersionId.class, StoredVersion.class),
-                lookup("changes", Numbered.class, VersionId.class),
-                lookup("shares", Hash.class, Hash.class));
+                unorderedTable("heads", DossierId.class, DossierHead.class),
+                unorderedTable("versions", VersionId.class, StoredVersion.class),
+                unorderedTable("changes", Numbered.class, VersionId.class),
+                unorderedTable("shares", Hash.class, Hash.class));
 
         call(FileVersion.class, dossiers::file);
-        act(Adopt.class, dossiers::adopt);
-        act(Discard.class, dossiers::discard);
-        act(WhileCurrent.class, dossiers::whileCurrent);
-        act(WhileLast.class, dossiers::whileLast);
-        act(EnterWrite.class, journal::enterWrite);
-        act(EnterReading.class, journal::enterReading);
-        act(MarkReceived.class, journal::markReceived);
-        act(FollowOrder.class, journal::follow);
-        act(CloseOrder.class, journal::close);
+        voidCall(Adopt.class, dossiers::adopt);
+        voidCall(Discard.class, dossiers::discard);
+        voidCall(WhileCurrent.class, dossiers::whileCurrent);
+        voidCall(WhileLast.class, dossiers::whileLast);
+        voidCall(EnterWrite.class, journal::enterWrite);
+        voidCall(EnterReading.class, journal::enterReading);
+        voidCall(MarkReceived.class, journal::markReceived);
+        voidCall(FollowOrder.class, journal::follow);
+        voidCall(CloseOrder.class, journal::close);
         query(HeadOf.class, (of, state) -> dossiers.heads().get(state, of.dossier()));
         query(DossierOf.class, dossiers::dossierOf);
         query(StatusOf.class, (of, state) -> dossiers.status(state, of.version()));

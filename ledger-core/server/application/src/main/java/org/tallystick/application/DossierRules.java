@@ -158,9 +158,9 @@ record DossierRules(
 
     void adopt(Adopt call, CallContext context) throws ContractRevert {
         VersionId id = call.version();
-        context.requireApproval();
+        context.approvals().requireApproval();
         // otherwise the governors; any two persons can create an office without a role
-        if (context.order().isPresent()) {
+        if (context.approvals().order().isPresent()) {
             context.requireRole(AttachmentsContract.CONTROLLER, id.dossier().organisation(), Amount.ZERO);
         }
         VersionStatus draft = openVersion(context, id);
@@ -170,7 +170,7 @@ record DossierRules(
         require(head.current() == draft.stored().base(), new Overtaken());
 
         heads.put(context, id.dossier(), new DossierHead(head.shelf(), head.filed(), id.number()));
-        decide(context, draft, Verdict.ACCEPTED, context.order().map(CallContext.ApprovedOrder::id));
+        decide(context, draft, Verdict.ACCEPTED, context.approvals().order().map(ApprovalContext.ApprovedOrder::id));
         context.emit(new DraftAdopted(id));
     }
 

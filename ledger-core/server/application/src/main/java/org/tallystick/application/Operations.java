@@ -36,7 +36,7 @@ public interface Operations {
     <R, O extends Operation.Write<R>> void write(Class<O> type, Access access, Handler<O, WriteRequest, R> handler);
 
     /** Registers a write that has no result. */
-    default <O extends Operation.Write<Void>> void act(Class<O> type, Access access, Effect<O> effect) {
+    default <O extends Operation.Write<Void>> void voidWrite(Class<O> type, Access access, Effect<O> effect) {
         write(type, access, (operation, request) -> {
             effect.handle(operation, request);
             return null;

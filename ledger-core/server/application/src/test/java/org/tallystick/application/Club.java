@@ -164,7 +164,7 @@ final class Club extends Application {
 
     private static void defineOthers(Definition club, Dossiers dossiers) {
         Access staff = Access.staff("officer", "auditor");
-        club.act(
+        club.voidWrite(
                 RegisterVendor.class,
                 Access.ANYONE,
                 (write, request) -> request.draft(Edit.create(request.caller().hash(), new Vendor(write.name()))));
@@ -176,8 +176,8 @@ final class Club extends Application {
                             .withFile(photo))
                     .id();
         });
-        club.act(Knock.class, Access.ANYONE, (write, request) -> {});
-        club.act(
+        club.voidWrite(Knock.class, Access.ANYONE, (write, request) -> {});
+        club.voidWrite(
                 TellName.class,
                 staff,
                 (write, request) -> request.file(

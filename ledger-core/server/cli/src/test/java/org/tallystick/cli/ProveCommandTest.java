@@ -93,7 +93,7 @@ class ProveCommandTest {
 
         public Bell() {
             super("bell", 1);
-            act(Ring.class, (ring, context) -> {});
+            voidCall(Ring.class, (ring, context) -> {});
         }
     }
 

@@ -46,9 +46,9 @@ class ReleaseCommandsTest extends Terminal {
                 super("fee", 1, settings);
                 query(Percent.class, (ask, state) -> settings.percent());
                 query(Secret.class, (ask, state) -> { throw new ContractRevert("denied", "not for you"); });
-                act(Peek.class, (peek, context) -> { throw new ContractRevert("denied", "not for you"); });
-                act(Spin.class, (spin, context) -> { while (true) {} });
-                act(Waive.class, (waive, context) -> require(false, new Owed(settings.percent())));
+                voidCall(Peek.class, (peek, context) -> { throw new ContractRevert("denied", "not for you"); });
+                voidCall(Spin.class, (spin, context) -> { while (true) {} });
+                voidCall(Waive.class, (waive, context) -> require(false, new Owed(settings.percent())));
             }
         }
         """;

@@ -16,6 +16,6 @@ final class FirstDepot extends RecordContract {
 
     FirstDepot() {
         super("depot", 1);
-        act(Put.class, (put, context) -> crates.put(context, put.id(), put.crate()));
+        voidCall(Put.class, (put, context) -> crates.put(context, put.id(), put.crate()));
     }
 }

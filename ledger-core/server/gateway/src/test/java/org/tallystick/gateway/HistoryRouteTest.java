@@ -69,8 +69,8 @@ class HistoryRouteTest extends GatewayFixture {
 
         public Garage() {
             super("garage", 1);
-            act(Paint.class, (paint, context) -> cars.put(context, paint.number(), new Car(paint.colour())));
-            act(Scrap.class, (scrap, context) -> {
+            voidCall(Paint.class, (paint, context) -> cars.put(context, paint.number(), new Car(paint.colour())));
+            voidCall(Scrap.class, (scrap, context) -> {
                 cars.remove(context, scrap.number());
                 scrapped.set(context, scrap.number());
             });
@@ -91,10 +91,10 @@ class HistoryRouteTest extends GatewayFixture {
 
         public LaterGarage() {
             super("garage", 2);
-            act(
+            voidCall(
                     Paint.class,
                     (paint, context) -> cars.put(context, paint.number(), new Car(paint.colour(), Optional.of(2))));
-            act(Scrap.class, (scrap, context) -> cars.remove(context, scrap.number()));
+            voidCall(Scrap.class, (scrap, context) -> cars.remove(context, scrap.number()));
         }
     }
 

@@ -21,6 +21,6 @@ final class SecondDepot extends RecordContract {
 
     SecondDepot() {
         super("depot", 2);
-        act(Put.class, (put, context) -> crates.put(context, put.id(), put.crate()));
+        voidCall(Put.class, (put, context) -> crates.put(context, put.id(), put.crate()));
     }
 }

@@ -30,7 +30,7 @@ public final class Notebook extends RecordContract {
 
     public Notebook() {
         super("notebook", 1);
-        act(WritePage.class, this::write);
+        voidCall(WritePage.class, this::write);
         query(ReadPage.class, (read, state) -> pages.get(state, read.page()));
     }
 

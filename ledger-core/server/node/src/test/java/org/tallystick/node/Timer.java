@@ -28,7 +28,7 @@ public final class Timer extends RecordContract {
 
     public Timer() {
         super("timer", 1);
-        act(Ring.class, (ring, context) -> {
+        voidCall(Ring.class, (ring, context) -> {
             require(context.sender().equals(BatchContract.KEEPER), new NotTheKeeper());
             ringer.set(context, context.sender());
         });

@@ -12,6 +12,6 @@ public final class Bell extends RecordContract {
 
     public Bell() {
         super("bell", 1);
-        act(Ring.class, (ring, context) -> context.emit(new Rung(ring.number())));
+        voidCall(Ring.class, (ring, context) -> context.emit(new Rung(ring.number())));
     }
 }

@@ -12,6 +12,6 @@ public final class DraftBell extends RecordContract {
 
     public DraftBell() {
         super("bell", 2);
-        act(Ring.class, (ring, context) -> context.emit(new Tuned(440, ring.number())));
+        voidCall(Ring.class, (ring, context) -> context.emit(new Tuned(440, ring.number())));
     }
 }

@@ -12,6 +12,6 @@ public final class TunedBell extends RecordContract {
 
     public TunedBell() {
         super("bell", 2);
-        act(Ring.class, (ring, context) -> context.emit(new Tuned(ring.number(), 440)));
+        voidCall(Ring.class, (ring, context) -> context.emit(new Tuned(ring.number(), 440)));
     }
 }

@@ -18,6 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.objectweb.asm.Type;
+import org.tallystick.contract.ApprovalContext;
+import org.tallystick.contract.BridgeContext;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.RecordContract;
@@ -73,6 +75,8 @@ class AllowListTest {
     @ValueSource(
             classes = {
                 CallContext.class,
+                ApprovalContext.class,
+                BridgeContext.class,
                 StateReader.class,
                 RecordContract.class,
                 StateMap.class,

@@ -32,7 +32,7 @@ public final class SimCounter extends RecordContract {
             sum.set(context, sum.get(context).orElse(0L) + version);
             return version;
         });
-        act(Exhaust.class, (exhaust, context) -> {
+        voidCall(Exhaust.class, (exhaust, context) -> {
             sum.set(context, 0L);
             exceed(exhaust.limit());
         });

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
-import org.tallystick.contract.AlwaysPossible;
+import org.tallystick.contract.AllowedWhilePaused;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Query;
@@ -48,7 +48,7 @@ class AccessContractTest {
     private static final class Till extends RecordContract {
         record Pay(long cents) implements Call<Void> {}
 
-        @AlwaysPossible
+        @AllowedWhilePaused
         record GiveBack(long cents) implements Call<Void> {}
 
         record Idle(Instant now) implements Query<Long> {}
@@ -56,8 +56,8 @@ class AccessContractTest {
         Till() {
             super("till", 1);
             query(Idle.class, (idle, state) -> state.stoppedFor(idle.now()).toHours());
-            act(GiveBack.class, (back, context) -> {});
-            act(Pay.class, (pay, context) -> context.requireRole("payer", "delft/sport", Amount.of(pay.cents())));
+            voidCall(GiveBack.class, (back, context) -> {});
+            voidCall(Pay.class, (pay, context) -> context.requireRole("payer", "delft/sport", Amount.of(pay.cents())));
         }
     }
 

@@ -33,8 +33,8 @@ public final class Notes extends RecordContract {
     /** The rules. */
     public Notes() {
         super("notes", 1);
-        act(Put.class, (put, context) -> notes.put(context, put.key(), put.value()));
-        act(Remove.class, (remove, context) -> notes.remove(context, remove.key()));
+        voidCall(Put.class, (put, context) -> notes.put(context, put.key(), put.value()));
+        voidCall(Remove.class, (remove, context) -> notes.remove(context, remove.key()));
         query(
                 Some.class,
                 (some, state) -> some.after().isEmpty()

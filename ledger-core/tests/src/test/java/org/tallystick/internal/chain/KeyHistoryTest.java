@@ -89,7 +89,7 @@ class KeyHistoryTest {
 
         public Cells() {
             super("cells", 1);
-            act(Write.class, (write, context) -> {
+            voidCall(Write.class, (write, context) -> {
                 cells.put(context, write.key(), new Cell(Bytes.utf8("overwritten")));
                 if (write.size() < 0) {
                     throw new ContractRevert("negative", "a size cannot be negative");

@@ -71,7 +71,7 @@ class LoadedCodeTest {
             final class Impostor extends RecordContract {
                 Impostor() {
                     super("shop", 1);
-                    act(org.tallystick.contract.token.TokenContract.Transfer.class, (transfer, context) -> {});
+                    voidCall(org.tallystick.contract.token.TokenContract.Transfer.class, (transfer, context) -> {});
                 }
             }
             final class Ordinary extends RecordContract {
@@ -114,7 +114,7 @@ class LoadedCodeTest {
                 record No(Kind kind) implements Reason {}
                 Rich() {
                     super("rich", 1);
-                    act(Keep.class, (keep, context) -> {});
+                    voidCall(Keep.class, (keep, context) -> {});
                     query(Ask.class, (ask, state) -> {
                         require(ask.shape().equals(new Shape.Dot(Kind.A)), new No(Kind.B));
                         return Plain.work(Long.MAX_VALUE);

@@ -23,7 +23,7 @@ class ContractSetTest {
 
         Purse(String id) {
             super(id, 1);
-            act(Pay.class, (pay, context) -> context.emit(new Paid(pay.amount())));
+            voidCall(Pay.class, (pay, context) -> context.emit(new Paid(pay.amount())));
         }
     }
 

@@ -1,6 +1,7 @@
 package org.tallystick.internal.execution;
 
 import java.util.List;
+import org.tallystick.contract.ApprovalContext;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
@@ -66,22 +67,22 @@ public final class ProbeContract extends RecordContract {
         SET_ACCOUNT
     }
 
-    private final StateMap<Long, Bytes> values = lookup("values", Long.class, Bytes.class);
+    private final StateMap<Long, Bytes> values = unorderedTable("values", Long.class, Bytes.class);
 
     ProbeContract() {
         super(ID.name(), 1);
-        act(Put.class, (put, context) -> {
+        voidCall(Put.class, (put, context) -> {
             if (put.size() == 0) {
                 values.remove(context, put.key());
             } else {
                 values.put(context, put.key(), Bytes.wrap(new byte[put.size()]));
             }
         });
-        act(Burn.class, (burn, context) -> ((SystemContext) context).charge(burn.units()));
-        act(Fail.class, this::fail);
-        act(Escalate.class, (escalate, context) -> escalate(escalate.operation(), (SystemContext) context));
-        act(Approved.class, (approved, context) -> context.requireApproval());
-        act(Attach.class, (attach, context) -> {});
+        voidCall(Burn.class, (burn, context) -> ((SystemContext) context).charge(burn.units()));
+        voidCall(Fail.class, this::fail);
+        voidCall(Escalate.class, (escalate, context) -> escalate(escalate.operation(), (SystemContext) context));
+        voidCall(Approved.class, (approved, context) -> context.approvals().requireApproval());
+        voidCall(Attach.class, (attach, context) -> {});
     }
 
     private void fail(Fail call, CallContext context) throws ContractRevert {
@@ -103,7 +104,7 @@ public final class ProbeContract extends RecordContract {
             case CALL_AS -> context.callAs(sender, ID, codec().encode(new Burn(1)));
             case IN_ORDER ->
                 context.inOrder(
-                        new CallContext.ApprovedOrder(Hash.ZERO, Hash.ZERO, Hash.ZERO),
+                        new ApprovalContext.ApprovedOrder(Hash.ZERO, Hash.ZERO, Hash.ZERO),
                         context.timestamp(),
                         step -> List.of());
             case SET_ACCOUNT ->

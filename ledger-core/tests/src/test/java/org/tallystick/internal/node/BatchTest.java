@@ -98,8 +98,8 @@ class BatchTest {
                 }
                 return bytes(noise.answerBytes());
             });
-            act(Halted.class, (halted, context) -> {});
-            act(BlameAnother.class, (blame, context) -> {
+            voidCall(Halted.class, (halted, context) -> {});
+            voidCall(BlameAnother.class, (blame, context) -> {
                 throw new ContractRevert("blame", "").inCall(7);
             });
             query(Sum.class, (query, state) -> sum.get(state).orElse(0L));

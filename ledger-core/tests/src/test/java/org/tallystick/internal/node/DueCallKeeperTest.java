@@ -53,12 +53,12 @@ class DueCallKeeperTest {
 
         Alarms() {
             super("alarms", 1);
-            act(Arm.class, (arm, context) -> armed.put(context, arm.number(), arm));
-            act(Ring.class, (ring, context) -> {
+            voidCall(Arm.class, (arm, context) -> armed.put(context, arm.number(), arm));
+            voidCall(Ring.class, (ring, context) -> {
                 armed.remove(context, ring.number());
                 rung.put(context, (long) rung.entries(context).first(100).size(), context.sender());
             });
-            act(
+            voidCall(
                     RingAsGatekeeper.class,
                     (ring, context) -> context.requireRole(MembersContract.GATEKEEPER, "assen", Amount.ZERO));
             query(
@@ -95,7 +95,7 @@ class DueCallKeeperTest {
 
         Broken() {
             super("broken", 1);
-            act(Repair.class, (repair, context) -> {});
+            voidCall(Repair.class, (repair, context) -> {});
             query(Broken.Due.class, (due, state) -> {
                 throw new IllegalStateException("out of order");
             });

@@ -72,16 +72,16 @@ final class SharedLedger implements AutoCloseable {
         /** The reason of {@link Fail}. */
         public record Failed() implements Reason {}
 
-        private final StateMap<Long, Bytes> items = lookup("items", Long.class, Bytes.class);
+        private final StateMap<Long, Bytes> items = unorderedTable("items", Long.class, Bytes.class);
 
         Shelf() {
             super("shelf", 1);
-            act(Put.class, (put, context) -> items.put(context, put.number(), put.data()));
-            act(Take.class, (take, context) -> items.remove(context, take.number()));
-            act(Fail.class, (fail, context) -> {
+            voidCall(Put.class, (put, context) -> items.put(context, put.number(), put.data()));
+            voidCall(Take.class, (take, context) -> items.remove(context, take.number()));
+            voidCall(Fail.class, (fail, context) -> {
                 throw new ContractRevert(new Failed());
             });
-            act(Browse.class, (browse, context) -> {
+            voidCall(Browse.class, (browse, context) -> {
                 for (int i = 0; i < browse.times(); i++) {
                     items.get(context, 0L);
                 }
@@ -99,7 +99,7 @@ final class SharedLedger implements AutoCloseable {
 
         Barrier() {
             super("barrier", 1);
-            act(Pause.class, (pause, context) -> {
+            voidCall(Pause.class, (pause, context) -> {
                 paused.complete(null);
                 resumed.join();
             });

@@ -37,7 +37,7 @@ import org.tallystick.examples.municipality.families.FamilyOperations.NewFamily;
 import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
 import org.tallystick.examples.municipality.families.FamilyOperations.PreparedFamily;
 import org.tallystick.examples.municipality.letters.LetterOperations.LetterLanguage;
-import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
+import org.tallystick.examples.municipality.letters.LetterOperations.LetterAddressee;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.paper.PaperOperations.IssueCoupons;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
@@ -147,7 +147,7 @@ public record HarnessPeople(HarnessTown town) {
     public AccountId code(AccountId letter) {
         return new Printings(town.town()).codeOf(letter).orElseGet(() -> {
             Addressee parent = town.town().households().byLetter(letter).orElseThrow();
-            LetterWish wish = new LetterWish(parent.household().id(), parent.parent());
+            LetterAddressee wish = new LetterAddressee(parent.household().id(), parent.parent());
             town.approve(town.officer(new PrepareLetters(List.of(wish), LetterLanguage.NL))
                     .order());
             return new Printings(town.town()).codeOf(letter).orElseThrow();

@@ -37,9 +37,9 @@ public final class AgreementsPart {
         TermsSigning signing = new TermsSigning(organisation, agreements, orders);
         application.write(ProposeAgreement.class, Organisation.BUDGET_HOLDERS, signing::propose);
         application.write(SignAgreement.class, Organisation.BUDGET_HOLDERS, signing::sign);
-        application.act(DeclineAgreement.class, Organisation.BUDGET_HOLDERS, signing::decline);
+        application.voidWrite(DeclineAgreement.class, Organisation.BUDGET_HOLDERS, signing::decline);
         application.write(GiveNotice.class, Organisation.BUDGET_HOLDERS, signing::giveNotice);
-        application.act(
+        application.voidWrite(
                 SendSupplierWord.class,
                 organisation.suppliers().rateLimitPerKey(MAX_SUPPLIER_CALLS_PER_MINUTE),
                 signing::relay);
@@ -47,7 +47,7 @@ public final class AgreementsPart {
         TermsTemplates templates = new TermsTemplates(organisation);
         application.keep(TermsTemplates.KIND);
         application.read(ListTemplates.class, Organisation.STAFF, (list, request) -> templates.list());
-        application.act(SaveTemplate.class, Organisation.BUDGET_HOLDERS, templates::save);
+        application.voidWrite(SaveTemplate.class, Organisation.BUDGET_HOLDERS, templates::save);
     }
 
     private static void installReads(

@@ -71,11 +71,11 @@ public final class ApplicationsPart {
                 (query, request) ->
                         new ApplicationViews(town).own(request.resident().bsn()));
         operations.write(ApplyForBenefits.class, slow, intake::apply);
-        operations.act(AddEvidence.class, slow.or(Town.OFFICERS), intake::addEvidence);
-        operations.act(WithdrawApplication.class, residents, intake::withdraw);
-        operations.act(LodgeObjection.class, residents, intake::object);
+        operations.voidWrite(AddEvidence.class, slow.or(Town.OFFICERS), intake::addEvidence);
+        operations.voidWrite(WithdrawApplication.class, residents, intake::withdraw);
+        operations.voidWrite(LodgeObjection.class, residents, intake::object);
         operations.write(EnterApplication.class, Town.OFFICERS, intake::enter);
-        operations.act(EnterObjection.class, Town.OFFICERS, intake::enterObjection);
+        operations.voidWrite(EnterObjection.class, Town.OFFICERS, intake::enterObjection);
     }
 
     private static void installReview(Town town, ApplicationDecisions decisions, Operations operations) {
@@ -103,8 +103,8 @@ public final class ApplicationsPart {
                 Town.OFFICERS,
                 (query, request) -> Blob.of(town.dossiers().file(town.dossiers().get(query.id(), EvidenceFile.class))));
         operations.write(GrantApplication.class, Town.OFFICERS, decisions::grant);
-        operations.act(RejectApplication.class, Town.OFFICERS, decisions::reject);
-        operations.act(AnswerObjection.class, Town.OFFICERS, decisions::answer);
+        operations.voidWrite(RejectApplication.class, Town.OFFICERS, decisions::reject);
+        operations.voidWrite(AnswerObjection.class, Town.OFFICERS, decisions::answer);
         operations.write(EraseApplication.class, Town.OFFICERS, decisions::erase);
     }
 

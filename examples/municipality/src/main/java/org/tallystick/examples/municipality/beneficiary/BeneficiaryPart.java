@@ -50,14 +50,14 @@ public final class BeneficiaryPart {
         Access codes = known.or(Access.anyone(WRONG_CODES_PER_MINUTE)).rateLimitPerKey(Town.WRITES_PER_MINUTE);
         Access phones =
                 Access.of(key -> town.households().byHandset(key).isPresent()).rateLimitPerKey(Town.WRITES_PER_MINUTE);
-        application.act(UseLetter.class, codes, activation::useLetter);
-        application.act(RecoverPhone.class, codes, activation::recover);
-        application.act(ReportTakeover.class, codes, (report, request) -> activation.reportTakeover(request));
+        application.voidWrite(UseLetter.class, codes, activation::useLetter);
+        application.voidWrite(RecoverPhone.class, codes, activation::recover);
+        application.voidWrite(ReportTakeover.class, codes, (report, request) -> activation.reportTakeover(request));
         application.read(LetterStanding.class, codes, (query, request) -> activation.standing(request.caller()));
-        application.act(LinkRights.class, phones, activation::link);
-        application.act(RelayDeeds.class, phones, activation::relay);
+        application.voidWrite(LinkRights.class, phones, activation::link);
+        application.voidWrite(RelayDeeds.class, phones, activation::relay);
         ResidentDevices devices = town.kit().devices();
-        application.act(
+        application.voidWrite(
                 SetPasskey.class,
                 phones,
                 (set, request) -> devices.setPasskey(request, request.caller(), set.passkey()));
@@ -67,8 +67,8 @@ public final class BeneficiaryPart {
                 (query, request) ->
                         devices.sealedCode(request.caller()).orElseThrow(() -> Operation.rejection("NotAllowed")));
         Access residents = Access.resident().rateLimitPerKey(Town.WRITES_PER_MINUTE);
-        application.act(ContestPhone.class, residents, activation::contestSignedIn);
-        application.act(ActivateRequestedPhone.class, residents, activation::activateRequested);
+        application.voidWrite(ContestPhone.class, residents, activation::contestSignedIn);
+        application.voidWrite(ActivateRequestedPhone.class, residents, activation::activateRequested);
 
         BeneficiaryViews views = new BeneficiaryViews(town, handsets);
         application.read(

@@ -12,7 +12,7 @@ import org.tallystick.application.Dossiers.Version;
 import org.tallystick.contracts.agreement.InvoiceRecords.DeclineNetting;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.books.DeliveryOperations.BookedByHand;
-import org.tallystick.examples.municipality.books.DeliveryOperations.HurryLink;
+import org.tallystick.examples.municipality.books.DeliveryOperations.RetryLinkNow;
 import org.tallystick.examples.municipality.books.DeliveryOperations.OfferEntries;
 import org.tallystick.examples.municipality.books.DeliveryOperations.SetEntryAside;
 import org.tallystick.examples.municipality.books.DeliveryOperations.ShowBookEntry;
@@ -59,13 +59,13 @@ public final class BooksPart {
         application.warnings(link::warnings);
         application.read(ShowDeliveries.class, STAFF, (show, request) -> link.status(show.before()));
         application.read(ShowBookEntry.class, STAFF, (show, request) -> link.entry(show.number()));
-        application.read(HurryLink.class, STAFF, (hurry, request) -> {
+        application.read(RetryLinkNow.class, STAFF, (hurry, request) -> {
             link.retryNow();
             return null;
         });
         application.write(OfferEntries.class, APPROVERS, link::offer);
-        application.act(SetEntryAside.class, APPROVERS, link::setAside);
-        application.act(BookedByHand.class, APPROVERS, link::bookedByHand);
+        application.voidWrite(SetEntryAside.class, APPROVERS, link::setAside);
+        application.voidWrite(BookedByHand.class, APPROVERS, link::bookedByHand);
     }
 
     private static void installPayments(OwnBooks books, Definition application) {
@@ -79,7 +79,7 @@ public final class BooksPart {
         application.write(PrepareNetting.class, BUDGET_HOLDERS, orders::propose);
         application.write(SignNetting.class, BUDGET_HOLDERS, orders::sign);
         application.write(PrepareUndo.class, BUDGET_HOLDERS, orders::undo);
-        application.act(
+        application.voidWrite(
                 DropNetting.class,
                 BUDGET_HOLDERS,
                 (drop, request) -> request.call(new DeclineNetting(books.party(), drop.settlement())));
@@ -89,7 +89,7 @@ public final class BooksPart {
                 return StatementIntake.process(books, content.readAllBytes(), request);
             }
         });
-        application.act(CloseDiscrepancy.class, APPROVERS, (close, request) -> {
+        application.voidWrite(CloseDiscrepancy.class, APPROVERS, (close, request) -> {
             Version<Discrepancy> found = books.organisation().dossiers().get(close.id(), Discrepancy.class);
             request.file(found.revise(found.value().closed()));
         });

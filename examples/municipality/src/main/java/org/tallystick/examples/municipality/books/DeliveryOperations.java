@@ -42,7 +42,7 @@ public final class DeliveryOperations {
     public record ShowBookEntry(long number) implements Operation.Read<BookEntry> {}
 
     /** Skips the current backoff. Has no other effect. */
-    public record HurryLink() implements Operation.Read<Void> {}
+    public record RetryLinkNow() implements Operation.Read<Void> {}
 
     /** Redelivers quarantined or delivered entries; the receiver deduplicates them. Returns the number rejected. */
     public record OfferEntries(@MaxItems(100) List<Long> numbers) implements Operation.Write<Integer> {}

@@ -29,19 +29,19 @@ sealed interface FinanceReport {
     record Refused(String id, String reference) implements FinanceReport {}
 
     /** A malformed report. */
-    record Garbled(String id) implements FinanceReport {}
+    record Malformed(String id) implements FinanceReport {}
 
     /** Parses a report, ignoring unknown fields. */
     static FinanceReport read(String id, JsonNode json) {
         String reference = LinkJson.text(json, "reference");
         if (!ID.matcher(id).matches() || !reference.matches("[ -~]{1,100}")) {
-            return new Garbled(id);
+            return new Malformed(id);
         }
         return switch (LinkJson.text(json, "kind")) {
             case "booked" -> new Booked(id, reference);
             case "refused" -> new Refused(id, reference);
             case "paid" -> readPayment(id, reference, json);
-            default -> new Garbled(id);
+            default -> new Malformed(id);
         };
     }
 
@@ -53,12 +53,12 @@ sealed interface FinanceReport {
                 || !cents.canConvertToLong()
                 || !day.matches("2\\d{3}-.*")
                 || !bankReference.matches("[ -~]{0,35}")) {
-            return new Garbled(id);
+            return new Malformed(id);
         }
         try {
             return new Paid(id, reference, cents.longValue(), LocalDate.parse(day), bankReference);
         } catch (DateTimeParseException e) {
-            return new Garbled(id);
+            return new Malformed(id);
         }
     }
 }

@@ -174,7 +174,7 @@ final class FolderFinanceLink implements FinanceLink {
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (AccessDeniedException e) {
-            return Optional.of(new FinanceReport.Garbled(id));
+            return Optional.of(new FinanceReport.Malformed(id));
         }
     }
 

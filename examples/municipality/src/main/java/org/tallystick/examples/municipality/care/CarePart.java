@@ -174,8 +174,8 @@ public final class CarePart {
                     watch.seen(),
                     () -> desk.phones().cases().get(id).version().number());
         });
-        application.act(UseCareLetter.class, mothers, desk.phones()::useLetter);
-        application.act(
+        application.voidWrite(UseCareLetter.class, mothers, desk.phones()::useLetter);
+        application.voidWrite(
                 ContestCareLetter.class,
                 mothers,
                 (contest, request) -> desk.phones().contest(request));

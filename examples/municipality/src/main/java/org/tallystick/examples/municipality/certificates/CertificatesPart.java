@@ -121,7 +121,7 @@ public final class CertificatesPart {
         application.read(ListCertificateRequests.class, Town.CERTIFICATE_OFFICERS, (query, request) -> requests.list());
         application.write(AnswerCertificateRequest.class, Town.CERTIFICATE_OFFICERS, requests::answer);
         application.pendingTasks(Town.CERTIFICATE_OFFICERS, key -> requests.pendingTasks());
-        application.act(TurnDownCertificateRequests.class, Town.CERTIFICATE_OFFICERS, requests::turnDown);
+        application.voidWrite(TurnDownCertificateRequests.class, Town.CERTIFICATE_OFFICERS, requests::turnDown);
         application.write(IssueCertificates.class, Town.CERTIFICATE_OFFICERS, issuing::onPaper);
     }
 
@@ -141,7 +141,7 @@ public final class CertificatesPart {
         Access writers = Access.resident().rateLimitPerKey(10);
         application.write(IssueMyCertificate.class, writers, certificates::issue);
         application.read(ListMyCertificates.class, Access.resident(), (query, request) -> certificates.list(request));
-        application.act(RevokeMyCertificate.class, writers, certificates::revoke);
+        application.voidWrite(RevokeMyCertificate.class, writers, certificates::revoke);
     }
 
     private static void installRegister(CertificateRegister register, Definition application) {

@@ -109,7 +109,7 @@ public final class FamiliesPart {
         operations.write(MoveMember.class, Town.OFFICERS, families::move);
         operations.write(GrantRight.class, Town.OFFICERS, rights::grant);
         operations.write(CorrectRight.class, Town.OFFICERS, rights::correct);
-        operations.act(BlockRights.class, Town.OFFICERS, rights::block);
+        operations.voidWrite(BlockRights.class, Town.OFFICERS, rights::block);
         operations.write(LiftBlock.class, Town.OFFICERS, rights::unblock);
         operations.write(ReversePayment.class, Town.OFFICERS, rights::reverse);
     }

@@ -33,7 +33,7 @@ public final class LetterOperations {
     public record DueLetter(Hash household, Parent parent, AccountId letter) {}
 
     /** The parent for whom to make a letter. */
-    public record LetterWish(Hash household, Parent parent) {}
+    public record LetterAddressee(Hash household, Parent parent) {}
 
     /** The language of a letter. */
     public enum LetterLanguage {
@@ -52,7 +52,7 @@ public final class LetterOperations {
      * Prepares letters whether or not they are due, skipping those that are blocked or have nothing to announce. A letter gets
      * a code unless it has one.
      */
-    public record PrepareLetters(@MaxItems(500) List<LetterWish> letters, LetterLanguage language)
+    public record PrepareLetters(@MaxItems(500) List<LetterAddressee> letters, LetterLanguage language)
             implements Operation.Write<PreparedLetters> {}
 
     /**

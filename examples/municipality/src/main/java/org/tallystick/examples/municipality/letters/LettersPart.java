@@ -40,7 +40,7 @@ public final class LettersPart {
                 key -> PendingTask.ofCount("DueLetters", "office/letters", dueLetters.count(), Optional.empty()));
         application.write(PrepareLetters.class, Town.OFFICERS, orders::prepare);
         application.write(ReplaceLetter.class, Town.OFFICERS, orders::replace);
-        application.act(
+        application.voidWrite(
                 BlockLetter.class,
                 Town.OFFICERS,
                 (block, request) ->

@@ -93,14 +93,14 @@ public final class PhoneRequests {
         if (!town.isOperator()) {
             return;
         }
-        application.act(RequestPhone.class, Access.resident().rateLimitPerKey(Town.WRITES_PER_MINUTE), this::file);
+        application.voidWrite(RequestPhone.class, Access.resident().rateLimitPerKey(Town.WRITES_PER_MINUTE), this::file);
         application.read(
                 MyPhoneRequest.class,
                 Access.resident(),
                 (query, request) -> stateOf(request.resident().bsn(), query.code()));
         application.read(ListPhoneRequests.class, Town.OFFICERS, (list, request) -> list());
         application.write(GrantPhoneRequest.class, Town.OFFICERS, this::grant);
-        application.act(DeclinePhoneRequest.class, Town.OFFICERS, this::decline);
+        application.voidWrite(DeclinePhoneRequest.class, Town.OFFICERS, this::decline);
         application.pendingTasks(
                 Town.OFFICERS,
                 key -> PendingTask.ofAll(

@@ -33,7 +33,7 @@ public final class PaperPart {
         application.write(IssuePinCard.class, Town.OFFICERS, orders::issueCard);
         application.write(TopUpCard.class, Town.OFFICERS, orders::topUp);
         application.write(ReverseCoupon.class, Town.OFFICERS, orders::reverse);
-        application.act(BlockPaper.class, Town.OFFICERS.or(town.beneficiaries()), orders::block);
+        application.voidWrite(BlockPaper.class, Town.OFFICERS.or(town.beneficiaries()), orders::block);
         application.read(ListPaper.class, Town.OFFICERS, (query, request) -> register.ofRights(query.rights(), true));
         application.read(
                 MyPaper.class, town.beneficiaries(), (query, request) -> register.ofParent(town.beneficiary(request)));

@@ -96,14 +96,14 @@ public final class Pins extends RecordContract {
     /** No attempts remain. */
     public record PinLocked() implements Reason {}
 
-    private final StateMap<PinId, WrongTries> tries = lookup("tries", PinId.class, WrongTries.class);
+    private final StateMap<PinId, WrongTries> tries = unorderedTable("tries", PinId.class, WrongTries.class);
 
     /** Version 1. */
     public Pins() {
         super("pins", 1);
         labels("en", ENGLISH);
         labels("nl", DUTCH);
-        act(SendPin.class, (call, context) -> {
+        voidCall(SendPin.class, (call, context) -> {
             context.requireRole(Entitlement.CLERK, call.pin().town(), Amount.ZERO);
             require(tries.get(context, call.pin()).isEmpty(), new PinAlreadySent());
             tries.put(context, call.pin(), new WrongTries(0, 0));

@@ -80,13 +80,13 @@ public final class PayoutsPart {
                 Town.OFFICERS,
                 (wish, request) -> request.prepare(erasing, evidence.erasure(wish.upload())));
         application.write(SettleByHand.class, Town.OFFICERS, settlements::settleByHand);
-        application.act(DismissBankTask.class, Town.OFFICERS, (wish, request) -> tasks.dismiss(wish.task(), request));
+        application.voidWrite(DismissBankTask.class, Town.OFFICERS, (wish, request) -> tasks.dismiss(wish.task(), request));
         application.write(BookRepayment.class, Town.OFFICERS, claims::repay);
         application.write(WriteOffClaims.class, Town.OFFICERS, claims::writeOff);
         application.write(ChangeFamilyAccount.class, Town.OFFICERS, accounts::change);
         application.read(
                 OwnPayouts.class, town.shops().or(town.beneficiaries()), (own, request) -> accounts.own(request));
-        application.act(
+        application.voidWrite(
                 ReportNotReceived.class,
                 town.shops().or(town.beneficiaries()).rateLimitPerKey(Town.WRITES_PER_MINUTE),
                 accounts::report);

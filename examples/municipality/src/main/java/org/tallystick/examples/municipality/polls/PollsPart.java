@@ -89,7 +89,7 @@ public final class PollsPart {
         application.read(ListPolls.class, Town.POLL_OFFICERS, (query, request) -> drafts.list(query));
         application.read(ShowPoll.class, Town.POLL_OFFICERS, (query, request) -> drafts.show(query.poll()));
         application.write(SavePollDraft.class, Town.POLL_OFFICERS, drafts::save);
-        application.act(DropPollDraft.class, Town.POLL_OFFICERS, drafts::drop);
+        application.voidWrite(DropPollDraft.class, Town.POLL_OFFICERS, drafts::drop);
         application.read(
                 InspectResidents.class,
                 Town.POLL_OFFICERS.sequential(),
@@ -98,7 +98,7 @@ public final class PollsPart {
                 CountResidents.class,
                 Town.POLL_OFFICERS.sequential(),
                 (wish, request) -> ResidentList.read(wish.list()).count());
-        application.act(ChooseVoters.class, Town.POLL_OFFICERS.sequential(), drafts::chooseVoters);
+        application.voidWrite(ChooseVoters.class, Town.POLL_OFFICERS.sequential(), drafts::chooseVoters);
         application.read(
                 ShowVoterRoll.class,
                 Town.POLL_OFFICERS,

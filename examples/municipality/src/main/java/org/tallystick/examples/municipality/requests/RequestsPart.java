@@ -70,8 +70,8 @@ public final class RequestsPart {
         application.write(ClaimCosts.class, parents, new ClaimIntake(town, claims)::receive);
         application.write(EnterCosts.class, Town.OFFICERS, orders::enter);
         application.write(ApproveClaims.class, Town.OFFICERS, orders::approve);
-        application.act(DeclineClaim.class, Town.OFFICERS, orders::decline);
-        application.act(SendBill.class, parents, spotChecks::receiveBill);
+        application.voidWrite(DeclineClaim.class, Town.OFFICERS, orders::decline);
+        application.voidWrite(SendBill.class, parents, spotChecks::receiveBill);
         application.write(CloseSpotCheck.class, Town.OFFICERS, spotChecks::close);
         application.pendingTasks(
                 Town.OFFICERS,
@@ -80,10 +80,10 @@ public final class RequestsPart {
                         "office/inbox",
                         spotChecks.open(MAX_IN_INBOX).stream().map(Version::at).toList()));
         application.read(ShowBill.class, Town.OFFICERS, (show, request) -> claims.photo(show.id()));
-        application.act(AskQuestion.class, senders.rateLimitPerKey(Town.WRITES_PER_MINUTE), questions::ask);
-        application.act(AnswerQuestion.class, Town.OFFICERS, questions::answer);
-        application.act(Complain.class, parents, complaints::complain);
-        application.act(EnterComplaint.class, Town.OFFICERS, complaints::enter);
+        application.voidWrite(AskQuestion.class, senders.rateLimitPerKey(Town.WRITES_PER_MINUTE), questions::ask);
+        application.voidWrite(AnswerQuestion.class, Town.OFFICERS, questions::answer);
+        application.voidWrite(Complain.class, parents, complaints::complain);
+        application.voidWrite(EnterComplaint.class, Town.OFFICERS, complaints::enter);
         application.write(CloseComplaint.class, Town.OFFICERS, closing::close);
         application.pendingTasks(Town.OFFICERS, key -> orders.pendingTasks());
         application.pendingTasks(Town.OFFICERS, key -> questions.pendingTasks());

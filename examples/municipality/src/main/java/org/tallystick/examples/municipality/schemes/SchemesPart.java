@@ -124,7 +124,7 @@ public final class SchemesPart {
         application.write(ResumeScheme.class, Town.OFFICERS, orders::resume);
         application.write(CloseScheme.class, Town.OFFICERS, orders::close);
         application.write(ExtendScheme.class, Town.OFFICERS, orders::extend);
-        application.act(
+        application.voidWrite(
                 PauseScheme.class,
                 Town.OFFICERS,
                 (pause, request) -> request.call(

@@ -45,16 +45,16 @@ public final class ShopsPart {
         Registrations registrations = new Registrations(town);
         application.read(MyShop.class, EVERY_KEY, (query, request) -> views.of(request.caller()));
         application.read(ListPlaces.class, town.beneficiaries().or(Access.ANYONE), (query, request) -> views.places());
-        application.act(RegisterShop.class, EVERY_KEY, registrations::register);
+        application.voidWrite(RegisterShop.class, EVERY_KEY, registrations::register);
         application.pendingTasks(Town.OFFICERS, key -> views.pendingTasks());
         application.write(InviteShop.class, Town.OFFICERS, (wish, request) -> registrations.invite(request));
-        application.act(TurnDownShops.class, Town.OFFICERS, registrations::turnDown);
+        application.voidWrite(TurnDownShops.class, Town.OFFICERS, registrations::turnDown);
         application.write(EraseRegistration.class, Town.OFFICERS, orders::erase);
         application.write(AdmitShop.class, Town.OFFICERS, orders::admit);
         application.write(DismissShop.class, Town.OFFICERS, orders::dismiss);
         application.write(ReinstateShop.class, Town.OFFICERS, orders::reinstate);
         application.write(ChangeShop.class, Town.OFFICERS, orders::change);
-        application.act(
+        application.voidWrite(
                 SuspendShop.class, Town.OFFICERS, (wish, request) -> request.call(new Suspend(town.id(), wish.shop())));
     }
 }

@@ -45,19 +45,19 @@ public final class SuppliersPart {
 
         application.read(MySupplier.class, EVERY_KEY, (query, request) -> suppliers.viewOf(request.caller()));
         application.write(RegisterSupplier.class, EVERY_KEY.rateLimitPerKey(MAX_WRITES_PER_MINUTE), intake::register);
-        application.act(ChangeSupplier.class, admitted, intake::change);
-        application.act(
+        application.voidWrite(ChangeSupplier.class, admitted, intake::change);
+        application.voidWrite(
                 StopMyCode.class,
                 admitted,
                 (wish, request) -> suspend(suppliers, organisation.partyOf(request), request));
 
         application.read(ListSuppliers.class, Organisation.STAFF, (query, request) -> suppliers.list());
         application.read(ShowSupplier.class, Organisation.STAFF, (query, request) -> notes.file(query.party()));
-        application.act(
+        application.voidWrite(
                 SuspendOutsider.class,
                 Organisation.APPROVERS,
                 (wish, request) -> suspend(suppliers, wish.party(), request));
-        application.act(TurnDownSuppliers.class, Organisation.BUDGET_HOLDERS, intake::turnDown);
+        application.voidWrite(TurnDownSuppliers.class, Organisation.BUDGET_HOLDERS, intake::turnDown);
         application.write(AdmitOutsider.class, Organisation.BUDGET_HOLDERS, orders::admit);
         application.write(ReinstateOutsider.class, Organisation.BUDGET_HOLDERS, orders::reinstate);
     }

@@ -71,7 +71,7 @@ final class CheckoutRelay {
         Access beneficiaries = town.beneficiaries();
         application.write(OpenCheckout.class, beneficiaries, this::open);
         application.readLater(WatchCheckout.class, beneficiaries, this::watch);
-        application.act(AnswerTill.class, beneficiaries, this::respond);
+        application.voidWrite(AnswerTill.class, beneficiaries, this::respond);
         application.write(VoidPass.class, beneficiaries, this::voidPass);
 
         Access shops = town.shops();
@@ -87,9 +87,9 @@ final class CheckoutRelay {
                 shops,
                 (operation, request) -> scanner.schemeOfCoupon(request.caller(), operation.coupon()));
         application.read(WorkingCards.class, shops, (list, request) -> scanner.workingCards(request.caller()));
-        application.act(AskHolder.class, shops, this::ask);
+        application.voidWrite(AskHolder.class, shops, this::ask);
         application.readLater(AwaitHolder.class, shops, this::awaitBeneficiary);
-        application.act(EndCheckout.class, shops, this::end);
+        application.voidWrite(EndCheckout.class, shops, this::end);
 
         application.onClose(polls);
         application.every(SWEEP_INTERVAL, clerk -> {

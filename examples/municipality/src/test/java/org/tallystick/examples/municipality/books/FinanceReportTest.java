@@ -7,7 +7,7 @@ import java.time.LocalDate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.tallystick.examples.municipality.books.FinanceReport.Garbled;
+import org.tallystick.examples.municipality.books.FinanceReport.Malformed;
 import org.tallystick.examples.municipality.books.FinanceReport.Paid;
 
 class FinanceReportTest {
@@ -41,11 +41,11 @@ class FinanceReportTest {
                 "}|}{}"
             })
     void nothingIsGuessed(String right, String wrong) {
-        assertThat(read("p", PAID.replace(right, wrong))).isEqualTo(new Garbled("p"));
+        assertThat(read("p", PAID.replace(right, wrong))).isEqualTo(new Malformed("p"));
     }
 
     @Test
     void anIdIsAPlainName() {
-        assertThat(read("../p", PAID)).isInstanceOf(Garbled.class);
+        assertThat(read("../p", PAID)).isInstanceOf(Malformed.class);
     }
 }

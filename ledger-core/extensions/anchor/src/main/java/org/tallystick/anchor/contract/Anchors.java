@@ -188,20 +188,20 @@ public final class Anchors extends RecordContract {
         labels("nl", AnchorLabels.DUTCH);
         StampLog log = new StampLog(
                 value("count", Long.class),
-                lookup("entries", Long.class, Entry.class),
-                lookup("subtrees", StampLog.Subtree.class, Hash.class),
+                unorderedTable("entries", Long.class, Entry.class),
+                unorderedTable("subtrees", StampLog.Subtree.class, Hash.class),
                 table("receipts", StampLog.ReceiptPlace.class, Boolean.class),
                 table("renewals", StampLog.RenewalPlace.class, Boolean.class),
                 table("renewers", AccountId.class, Boolean.class));
         AnchorRules rules = new AnchorRules(
                 log,
-                lookup("anchors", Long.class, Anchor.class),
-                lookup("lastAnchors", AccountId.class, Long.class),
-                lookup("standings", Engagement.class, Standing.class),
-                lookup("usage", AccountId.class, AnchorRules.DayUsage.class));
+                unorderedTable("anchors", Long.class, Anchor.class),
+                unorderedTable("lastAnchors", AccountId.class, Long.class),
+                unorderedTable("standings", Engagement.class, Standing.class),
+                unorderedTable("usage", AccountId.class, AnchorRules.DayUsage.class));
 
         call(Cut.class, (cut, context) -> rules.cut(context));
-        act(Publish.class, rules::publish);
+        voidCall(Publish.class, rules::publish);
         call(AddReceipt.class, rules::addReceipt);
         call(Renew.class, rules::renew);
         query(AnchorOf.class, (of, state) -> rules.anchors().get(state, of.size()));

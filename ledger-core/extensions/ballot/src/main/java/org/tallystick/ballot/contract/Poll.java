@@ -87,17 +87,17 @@ public final class Poll extends RecordContract {
 
     private final PollTables tables = new PollTables( // the order of the tables is part of the encoding
             table("heads", PollId.class, Head.class),
-            lookup("terms", PollId.class, Terms.class),
-            lookup("elections", PollId.class, FixedElection.class),
-            lookup("voters", VoterId.class, Voter.class),
-            lookup("ballots", Numbered.class, Bytes.class),
-            lookup("batches", Numbered.class, Batch.class),
-            lookup("tallies", PollId.class, Bytes.class),
-            lookup("seats", Numbered.class, Seat.class),
-            lookup("messages", MessageId.class, Message.class),
+            unorderedTable("terms", PollId.class, Terms.class),
+            unorderedTable("elections", PollId.class, FixedElection.class),
+            unorderedTable("voters", VoterId.class, Voter.class),
+            unorderedTable("ballots", Numbered.class, Bytes.class),
+            unorderedTable("batches", Numbered.class, Batch.class),
+            unorderedTable("tallies", PollId.class, Bytes.class),
+            unorderedTable("seats", Numbered.class, Seat.class),
+            unorderedTable("messages", MessageId.class, Message.class),
             table("unfinished", PollId.class, Phase.class),
-            lookup("mandates", AccountId.class, Long.class),
-            lookup("cancellations", Numbered.class, Cancellation.class));
+            unorderedTable("mandates", AccountId.class, Long.class),
+            unorderedTable("cancellations", Numbered.class, Cancellation.class));
 
     /** Version 1. */
     public Poll() {
@@ -111,25 +111,25 @@ public final class Poll extends RecordContract {
     private void registerCalls() {
         ProposalRules proposals = new ProposalRules(tables);
         call(Propose.class, proposals::propose);
-        act(Withdraw.class, proposals::withdraw);
-        act(Consent.class, proposals::consent);
-        act(ListCredentials.class, proposals::list);
+        voidCall(Withdraw.class, proposals::withdraw);
+        voidCall(Consent.class, proposals::consent);
+        voidCall(ListCredentials.class, proposals::list);
         CeremonyRules ceremony = new CeremonyRules(tables);
-        act(Certify.class, ceremony::certify);
-        act(Commit.class, ceremony::commit);
-        act(Deal.class, ceremony::deal);
-        act(Confirm.class, ceremony::confirm);
-        act(Complain.class, ceremony::complain);
-        act(Endorse.class, ceremony::endorse);
+        voidCall(Certify.class, ceremony::certify);
+        voidCall(Commit.class, ceremony::commit);
+        voidCall(Deal.class, ceremony::deal);
+        voidCall(Confirm.class, ceremony::confirm);
+        voidCall(Complain.class, ceremony::complain);
+        voidCall(Endorse.class, ceremony::endorse);
         VotingRules voting = new VotingRules(tables, ceremony);
         call(Cast.class, voting::cast);
-        act(Close.class, voting::close);
-        act(Decrypt.class, voting::decrypt);
-        act(Announce.class, voting::announce);
+        voidCall(Close.class, voting::close);
+        voidCall(Decrypt.class, voting::decrypt);
+        voidCall(Announce.class, voting::announce);
         InterventionRules interventions = new InterventionRules(tables);
         call(ApproveCancellation.class, interventions::approve);
-        act(CancelCredential.class, interventions::cancel);
-        act(Annul.class, interventions::annul);
+        voidCall(CancelCredential.class, interventions::cancel);
+        voidCall(Annul.class, interventions::annul);
     }
 
     private void registerQueries() {

@@ -13,7 +13,7 @@ import org.tallystick.ballot.contract.internal.EventChain;
 import org.tallystick.ballot.contract.model.PollFault;
 import org.tallystick.ballot.contract.model.Question;
 import org.tallystick.codec.CanonicalWriter;
-import org.tallystick.contract.AlwaysPossible;
+import org.tallystick.contract.AllowedWhilePaused;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Published;
@@ -183,14 +183,14 @@ public final class PollRecords {
     public record Propose(Terms terms) implements Call<Hash> {}
 
     /** Cancels a poll before voting starts; requires an order like {@link Propose}. */
-    @AlwaysPossible
+    @AllowedWhilePaused
     public record Withdraw(@MaxBytes(MAX_ID) String poll) implements Call<Void> {}
 
     /**
      * Annuls a poll with a public reason; requires an order like {@link Propose}. Until the first decryption this ends the poll,
      * and nothing is decrypted. Later it only marks the poll, so that an organiser cannot suppress a result that it has seen.
      */
-    @AlwaysPossible
+    @AllowedWhilePaused
     public record Annul(
             @MaxBytes(MAX_ID) String poll,
             @Published @MaxBytes(MAX_REASON) String reason) implements Call<Void> {}
@@ -223,7 +223,7 @@ public final class PollRecords {
      * voted, the registrar cancels a spare credential instead, so the ledger shows the same in both cases. A pause does not apply,
      * since a reverted call would publish a credential that the voter can still use.
      */
-    @AlwaysPossible
+    @AllowedWhilePaused
     public record CancelCredential(
             @MaxBytes(MAX_ID) String poll,
             int number,

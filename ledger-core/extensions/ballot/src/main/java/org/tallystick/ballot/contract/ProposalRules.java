@@ -51,7 +51,7 @@ record ProposalRules(PollTables tables) {
         long proposed = tables.mandates().get(context, context.sender()).orElse(0L) + 1;
         requireOrder(context, terms, Amount.of(proposed));
         if (terms.minTurnout() < PollRecords.DEFAULT_MIN_TURNOUT
-                && context.order().isPresent()) {
+                && context.approvals().order().isPresent()) {
             context.requireRole(Poll.SMALL_POLLS, terms.organiser(), Amount.ZERO);
         }
         require(tables.heads().get(context, new PollId(terms.poll())).isEmpty(), new KnownPoll());
@@ -95,9 +95,9 @@ record ProposalRules(PollTables tables) {
         Seat seat = new Seat(trustee, call.organisation(), context.sender(), call.service());
         Numbered seatKey = new Numbered(call.poll(), trustee);
         if (!tables.seats().get(context, seatKey).equals(Optional.of(seat))) {
-            context.requireNotOvertaken(
+            context.approvals().requireNotSuperseded(
                     CONSENT, tables.seats().stateKey(seatKey)); // otherwise a replaced service could be reinstated
-            context.noteAct(CONSENT, tables.seats().stateKey(seatKey));
+            context.approvals().recordAction(CONSENT, tables.seats().stateKey(seatKey));
         }
         tables.seats().put(context, seatKey, seat);
         context.emit(new Consented(call.poll(), call.organisation()));
@@ -149,12 +149,12 @@ record ProposalRules(PollTables tables) {
 
     static void requireOrder(CallContext context, Terms terms, Amount amount) throws ContractRevert {
         context.requireRole(Poll.ORGANISER, terms.organiser(), amount);
-        context.requireApproval();
+        context.approvals().requireApproval();
     }
 
     /** Requires the organisation's own governor or office. The governors' joint account does not qualify. */
     private static void requireDecision(CallContext context, String organisation) throws ContractRevert {
-        if (context.order().isPresent()) {
+        if (context.approvals().order().isPresent()) {
             context.requireRole(Poll.TRUSTEE, organisation, Amount.ZERO);
             require(context.organisation().orElse(organisation).equals(organisation), new NotATrustee());
             return;

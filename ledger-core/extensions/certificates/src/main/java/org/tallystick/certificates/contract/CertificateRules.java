@@ -54,8 +54,8 @@ record CertificateRules(CertificateTables tables) {
         requireOrder(context, definition.issuer(), 1);
         CertificateTermsValidator.check(definition);
         KindName name = new KindName(definition.issuer(), definition.name());
-        context.requireNotOvertaken(DEFINITION, tables.latest().stateKey(name));
-        context.noteAct(DEFINITION, tables.latest().stateKey(name));
+        context.approvals().requireNotSuperseded(DEFINITION, tables.latest().stateKey(name));
+        context.approvals().recordAction(DEFINITION, tables.latest().stateKey(name));
         int version = tables.latestKind(context, name).map(Kind::version).orElse(0) + 1;
         int number = tables.counts(context).kinds() + 1;
         tables.kinds().put(context, number, new Kind(number, version, definition));
@@ -69,7 +69,7 @@ record CertificateRules(CertificateTables tables) {
         KeyTerms terms = call.terms();
         requireOrder(context, terms.issuer(), 1);
         CertificateTermsValidator.check(terms, context.timestamp());
-        context.requireNotOvertaken(THEFT, Bytes.utf8(terms.issuer())); // it may have been stored with the stolen key
+        context.approvals().requireNotSuperseded(THEFT, Bytes.utf8(terms.issuer())); // it may have been stored with the stolen key
         Point point = new Point(terms.publicKey());
         Optional<Integer> known = tables.numbers().get(context, point);
         if (known.isPresent()) { // otherwise a stolen key could be readmitted under a new number
@@ -97,7 +97,7 @@ record CertificateRules(CertificateTables tables) {
         requireRevoker(context, key, key.stolen().isEmpty() ? CertificateRecords.LIST_SIZE : 0);
         if (key.stolen().isEmpty()) {
             endSigning(context, key, Optional.of(context.timestamp()));
-            context.noteAct(THEFT, Bytes.utf8(key.terms().issuer()));
+            context.approvals().recordAction(THEFT, Bytes.utf8(key.terms().issuer()));
             context.emit(new KeyStolen(key.number()));
         }
     }
@@ -176,13 +176,13 @@ record CertificateRules(CertificateTables tables) {
 
     private void requireOrder(CallContext context, String issuer, int amount) throws ContractRevert {
         use(context, Certificates.CERTIFIER, issuer, amount);
-        context.requireApproval();
+        context.approvals().requireApproval();
     }
 
     /** Also accepts a certifiers' order, so that revocation remains possible when the revoker's allowance is exhausted. */
     private void requireRevoker(CallContext context, IssuerKey key, int amount) throws ContractRevert {
         String issuer = key.terms().issuer();
-        if (context.order().isEmpty() || !isCertifier(context, issuer)) {
+        if (context.approvals().order().isEmpty() || !isCertifier(context, issuer)) {
             use(context, Certificates.REVOKER, issuer, amount);
         }
     }

@@ -59,21 +59,21 @@ public final class Certificates extends RecordContract {
         labels("nl", CertificateLabels.DUTCH);
         CertificateTables tables = new CertificateTables( // the order of the tables is part of the encoding
                 value("head", Head.class),
-                lookup("kinds", Integer.class, Kind.class),
-                lookup("keys", Integer.class, IssuerKey.class),
-                lookup("statusPages", PageId.class, Bytes.class),
-                lookup("vouchers", PageId.class, Vouchers.class),
-                lookup("latest", KindName.class, Integer.class),
-                lookup("numbers", Point.class, Integer.class),
-                lookup("mandates", Mandate.class, Long.class));
+                unorderedTable("kinds", Integer.class, Kind.class),
+                unorderedTable("keys", Integer.class, IssuerKey.class),
+                unorderedTable("statusPages", PageId.class, Bytes.class),
+                unorderedTable("vouchers", PageId.class, Vouchers.class),
+                unorderedTable("latest", KindName.class, Integer.class),
+                unorderedTable("numbers", Point.class, Integer.class),
+                unorderedTable("mandates", Mandate.class, Long.class));
         CertificateRules rules = new CertificateRules(tables);
         call(Define.class, rules::define);
         call(AdmitKey.class, rules::admit);
-        act(RetireKey.class, rules::retire);
-        act(ReportStolen.class, rules::reportStolen);
-        act(Vouch.class, rules::vouch);
-        act(Revoke.class, rules::revoke);
-        act(Refresh.class, (refresh, context) -> tables.count(context, 0, 0));
+        voidCall(RetireKey.class, rules::retire);
+        voidCall(ReportStolen.class, rules::reportStolen);
+        voidCall(Vouch.class, rules::vouch);
+        voidCall(Revoke.class, rules::revoke);
+        voidCall(Refresh.class, (refresh, context) -> tables.count(context, 0, 0));
         query(Everything.class, (everything, state) -> tables.catalogue(state));
         query(KindOf.class, (of, state) -> tables.kinds().get(state, of.kind()));
         query(LatestOf.class, (of, state) -> tables.latestKind(state, of.name()));

@@ -115,7 +115,7 @@ public final class Agreement extends RecordContract {
         registerParties(new PartyRules(tables));
         registerTerms(new TermsRules(tables, signatories, new AmendmentCheck(tables), works));
         registerWork(new WorkRules(tables, signatories, works, invoices, care), silence);
-        act(IssueInvoice.class, invoices::issue);
+        voidCall(IssueInvoice.class, invoices::issue);
         query(InvoiceEvidence.class, invoices::evidence);
         query(ErrandsOf.class, new DueCallFinder(tables, silence)::due);
         registerLookups(tables);
@@ -129,36 +129,36 @@ public final class Agreement extends RecordContract {
                 works,
                 index(works, "value.entry.agreement", "value.state", "value.entry.period", "value.entry.version"),
                 index(works, "value.host", "value.state", "value.due"),
-                lookup("parties", Party.class, PartyRow.class),
-                lookup("profiles", ProfileId.class, ProfileRow.class),
-                lookup("holders", Hash.class, Party.class),
-                lookup("budgets", BudgetYear.class, YearBudget.class),
-                lookup("agreements", Hash.class, AgreementRow.class),
-                lookup("versions", TermsId.class, TermsVersion.class),
-                lookup("places", Hash.class, AgreementTables.WorkPlace.class),
-                lookup("invoices", InvoiceId.class, InvoiceRow.class),
-                lookup("counters", Hash.class, Long.class));
+                unorderedTable("parties", Party.class, PartyRow.class),
+                unorderedTable("profiles", ProfileId.class, ProfileRow.class),
+                unorderedTable("holders", Hash.class, Party.class),
+                unorderedTable("budgets", BudgetYear.class, YearBudget.class),
+                unorderedTable("agreements", Hash.class, AgreementRow.class),
+                unorderedTable("versions", TermsId.class, TermsVersion.class),
+                unorderedTable("places", Hash.class, AgreementTables.WorkPlace.class),
+                unorderedTable("invoices", InvoiceId.class, InvoiceRow.class),
+                unorderedTable("counters", Hash.class, Long.class));
     }
 
     private BookTables createBookTables(AgreementTables tables) {
         return new BookTables(
                 tables,
-                lookup("dues", InvoiceId.class, InvoiceDues.class),
-                lookup("settlements", Long.class, SettlementRow.class),
-                lookup("postings", PostingId.class, BookPosting.class),
-                lookup("aside", PostingId.class, Boolean.class),
-                lookup("books", Party.class, BookProgress.class),
-                lookup("payments", Hash.class, NotePayment.class));
+                unorderedTable("dues", InvoiceId.class, InvoiceDues.class),
+                unorderedTable("settlements", Long.class, SettlementRow.class),
+                unorderedTable("postings", PostingId.class, BookPosting.class),
+                unorderedTable("aside", PostingId.class, Boolean.class),
+                unorderedTable("books", Party.class, BookProgress.class),
+                unorderedTable("payments", Hash.class, NotePayment.class));
     }
 
     private void registerBooks(BookTables tables, BookRules books, SettlementRules settlements) {
-        act(NoteBooked.class, books::noteBooked);
-        act(NoteDelivery.class, books::noteDelivery);
-        act(AccrueYear.class, books::accrue);
-        act(SettleInvoices.class, settlements::settle);
-        act(DeclineNetting.class, settlements::decline);
-        act(NotePayment.class, settlements::notePayment);
-        act(UndoPayment.class, settlements::undoPayment);
+        voidCall(NoteBooked.class, books::noteBooked);
+        voidCall(NoteDelivery.class, books::noteDelivery);
+        voidCall(AccrueYear.class, books::accrue);
+        voidCall(SettleInvoices.class, settlements::settle);
+        voidCall(DeclineNetting.class, settlements::decline);
+        voidCall(NotePayment.class, settlements::notePayment);
+        voidCall(UndoPayment.class, settlements::undoPayment);
         query(DuesOf.class, (of, state) -> tables.dues().get(state, of.invoice()));
         query(SettlementOf.class, (of, state) -> tables.settlements().get(state, of.settlement()));
         query(PostingOf.class, (of, state) -> tables.postings().get(state, new PostingId(of.party(), of.number())));
@@ -169,41 +169,41 @@ public final class Agreement extends RecordContract {
     }
 
     private void registerParties(PartyRules parties) {
-        act(PublishParticulars.class, parties::publish);
-        act(SetYearBudget.class, parties::setBudget);
-        act(AdmitSupplier.class, parties::admit);
-        act(SuspendSupplier.class, parties::suspend);
-        act(ReinstateSupplier.class, parties::reinstate);
+        voidCall(PublishParticulars.class, parties::publish);
+        voidCall(SetYearBudget.class, parties::setBudget);
+        voidCall(AdmitSupplier.class, parties::admit);
+        voidCall(SuspendSupplier.class, parties::suspend);
+        voidCall(ReinstateSupplier.class, parties::reinstate);
         query(SupplierWithKey.class, parties::supplierWithKey);
     }
 
     private void registerTerms(TermsRules terms) {
-        act(ProposeTerms.class, terms::propose);
-        act(SignTerms.class, terms::asMember);
-        act(DeclineTerms.class, terms::asMember);
-        act(EndAgreement.class, terms::asMember);
-        act(RelaySupplier.class, terms::asOutsideSupplier);
+        voidCall(ProposeTerms.class, terms::propose);
+        voidCall(SignTerms.class, terms::asMember);
+        voidCall(DeclineTerms.class, terms::asMember);
+        voidCall(EndAgreement.class, terms::asMember);
+        voidCall(RelaySupplier.class, terms::asOutsideSupplier);
     }
 
     private void registerWork(WorkRules work, TacitAcceptanceRules silence) {
-        act(PrepareWork.class, work::prepare);
-        act(DecideWork.class, work::decide);
-        act(AcknowledgeWork.class, silence::acknowledge);
-        act(RejectLines.class, silence::rejectLines);
-        act(AnnounceSilence.class, silence::announce);
-        act(AcceptBySilence.class, silence::accept);
-        act(PostponeSilence.class, silence::postpone);
+        voidCall(PrepareWork.class, work::prepare);
+        voidCall(DecideWork.class, work::decide);
+        voidCall(AcknowledgeWork.class, silence::acknowledge);
+        voidCall(RejectLines.class, silence::rejectLines);
+        voidCall(AnnounceSilence.class, silence::announce);
+        voidCall(AcceptBySilence.class, silence::accept);
+        voidCall(PostponeSilence.class, silence::postpone);
     }
 
     private CareRules createCareRules(AgreementTables tables) {
         CareRules care = new CareRules(
                 tables,
-                lookup("cases", CareKey.class, CaseRow.class),
-                lookup("words", CareKey.class, Hash.class),
-                lookup("notices", CareKey.class, Instant.class));
-        act(FileConsents.class, care::fileConsents);
-        act(FileWord.class, care::fileAttestation);
-        act(FileNotice.class, care::fileNotice);
+                unorderedTable("cases", CareKey.class, CaseRow.class),
+                unorderedTable("words", CareKey.class, Hash.class),
+                unorderedTable("notices", CareKey.class, Instant.class));
+        voidCall(FileConsents.class, care::fileConsents);
+        voidCall(FileWord.class, care::fileAttestation);
+        voidCall(FileNotice.class, care::fileNotice);
         query(CaseOf.class, care::standingOf);
         query(MidwifeOf.class, (of, state) -> care.words().get(state, of.word()));
         query(NoticeAge.class, care::ageOf);

@@ -87,8 +87,8 @@ record PartyRules(AgreementTables tables) {
         require(isAtMost(call.maximum(), AgreementTermsValidator.MAX_TOTAL), new WrongPrices());
         BudgetYear year = new BudgetYear(call.party(), call.year());
         YearBudget old = tables.budgets().get(context, year).orElse(WorkStatementStore.NO_BUDGET);
-        context.requireNotOvertaken(BUDGET, tables.budgets().stateKey(year));
-        context.noteAct(BUDGET, tables.budgets().stateKey(year));
+        context.approvals().requireNotSuperseded(BUDGET, tables.budgets().stateKey(year));
+        context.approvals().recordAction(BUDGET, tables.budgets().stateKey(year));
         Amount taken = old.reserved().plus(old.spent());
         require(isAtMost(taken, call.maximum()), new BelowAccepted(taken));
         tables.budgets().put(context, year, new YearBudget(call.maximum(), old.reserved(), old.spent()));

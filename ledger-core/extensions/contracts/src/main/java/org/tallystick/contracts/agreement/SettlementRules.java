@@ -271,6 +271,6 @@ record SettlementRules(BookTables tables) {
     }
 
     private static Hash orderOf(CallContext context) {
-        return context.order().map(CallContext.ApprovedOrder::id).orElse(context.transactionId());
+        return context.approvals().order().map(ApprovalContext.ApprovedOrder::id).orElse(context.transactionId());
     }
 }

@@ -37,7 +37,7 @@ record Signatories(AgreementTables tables) {
     /** Requires an order from a member's office whose role covers the amount. */
     static void requireOffice(CallContext context, String member, Amount amount) throws ContractRevert {
         context.requireRole(Agreement.SIGNATORY, member, amount);
-        context.requireApproval();
+        context.approvals().requireApproval();
     }
 
     /** Requires the caller to be a clerk of the party's host node. */

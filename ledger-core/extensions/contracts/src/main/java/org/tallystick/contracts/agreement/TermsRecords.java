@@ -7,7 +7,7 @@ import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.contract.AlwaysPossible;
+import org.tallystick.contract.AllowedWhilePaused;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Published;
@@ -357,7 +357,7 @@ public final class TermsRecords {
             implements Call<Void> {}
 
     /** The host's clerk or order suspends an external supplier: its key cannot sign, and its work is not accepted tacitly. */
-    @AlwaysPossible
+    @AllowedWhilePaused
     public record SuspendSupplier(Party party) implements Call<Void> {}
 
     /** Lifts a suspension through the host's order, unless it was renewed after the given time. */

@@ -138,7 +138,7 @@ record TermsRules(
         TermsVersion proposal = requireProposal(context, id, call.hash(), call.by());
         require(proposal.awaits(call.by()), new NoSuchProposal());
         // The other party could propose the same terms again and execute an order that predates the decline.
-        context.requireNotOvertaken(DECLINE, tables.versions().stateKey(id));
+        context.approvals().requireNotSuperseded(DECLINE, tables.versions().stateKey(id));
         if (!call.by().isOutside()) {
             Signatories.requireOffice(
                     context, call.by().name(), proposal.terms().maximum());
@@ -184,7 +184,7 @@ record TermsRules(
         TermsVersion declined = new TermsVersion(
                 proposal.terms(), proposal.hash(), TermsState.DECLINED, proposal.leaving(), proposal.consents());
         tables.versions().put(context, id, declined);
-        context.noteAct(DECLINE, tables.versions().stateKey(id));
+        context.approvals().recordAction(DECLINE, tables.versions().stateKey(id));
         countProposal(context, proposal, -1);
         if (call.version() == 1) {
             putAgreement(context, call.agreement(), TermsState.DECLINED, 0, proposal.terms());
@@ -252,6 +252,6 @@ record TermsRules(
     }
 
     private static Hash orderOf(CallContext context) {
-        return context.order().map(CallContext.ApprovedOrder::id).orElse(context.transactionId());
+        return context.approvals().order().map(ApprovalContext.ApprovedOrder::id).orElse(context.transactionId());
     }
 }

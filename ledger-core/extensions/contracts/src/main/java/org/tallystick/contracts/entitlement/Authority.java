@@ -15,13 +15,13 @@ record Authority(StateMap<Mandate, Sum> mandates) {
     /** Requires an issuer's order. */
     void issuer(CallContext context, String scope, Amount cents) throws ContractRevert {
         use(context, Entitlement.ISSUER, scope, cents);
-        context.requireApproval();
+        context.approvals().requireApproval();
     }
 
     /** Requires a payer's order. */
     void payer(CallContext context, String scope, Amount cents) throws ContractRevert {
         use(context, Entitlement.PAYER, scope, cents);
-        context.requireApproval();
+        context.approvals().requireApproval();
     }
 
     /** Requires a clerk. No second approval is needed. */

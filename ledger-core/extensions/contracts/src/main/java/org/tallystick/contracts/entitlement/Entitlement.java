@@ -148,7 +148,7 @@ public final class Entitlement extends RecordContract {
         registerRights(new RightRules(tables, authority, cards), cards);
         registerPayments(new PointOfSaleRules(tables, bookings, settings.lateDays()), bookings, claims);
         registerCash(refunds, new PayoutRules(tables, authority, refunds));
-        act(Relay.class, new BeneficiaryRules(tables, cards, bookings, claims)::relay);
+        voidCall(Relay.class, new BeneficiaryRules(tables, cards, bookings, claims)::relay);
         registerLookups(tables);
     }
 
@@ -156,79 +156,79 @@ public final class Entitlement extends RecordContract {
     private EntitlementTables createTables() {
         return new EntitlementTables(
                 table("plans", Scheme.class, Plan.class),
-                lookup("days", SchemeDay.class, Turnover.class),
-                lookup("mandates", Mandate.class, Sum.class),
-                lookup("accounts", AccountId.class, EntitlementTables.Usage.class),
-                lookup("shops", ShopId.class, Shop.class),
-                lookup("admissions", Payee.class, Admission.class),
-                lookup("limits", Sold.class, Limits.class),
-                lookup("sold", Sold.class, Sum.class),
-                lookup("rights", AccountId.class, Right.class),
-                lookup("letters", LetterId.class, Letter.class),
-                lookup("cards", AccountId.class, Card.class),
-                lookup("payments", PaymentId.class, Payment.class),
-                lookup("bills", Bill.class, PaymentId.class),
+                unorderedTable("days", SchemeDay.class, Turnover.class),
+                unorderedTable("mandates", Mandate.class, Sum.class),
+                unorderedTable("accounts", AccountId.class, EntitlementTables.Usage.class),
+                unorderedTable("shops", ShopId.class, Shop.class),
+                unorderedTable("admissions", Payee.class, Admission.class),
+                unorderedTable("limits", Sold.class, Limits.class),
+                unorderedTable("sold", Sold.class, Sum.class),
+                unorderedTable("rights", AccountId.class, Right.class),
+                unorderedTable("letters", LetterId.class, Letter.class),
+                unorderedTable("cards", AccountId.class, Card.class),
+                unorderedTable("payments", PaymentId.class, Payment.class),
+                unorderedTable("bills", Bill.class, PaymentId.class),
                 table("deadlines", Deadline.class, Boolean.class),
-                lookup("balances", Payee.class, Balance.class),
+                unorderedTable("balances", Payee.class, Balance.class),
                 table("counterClaims", CounterClaimId.class, PaymentId.class),
                 table("offsets", Payee.class, Boolean.class),
                 table("periods", PeriodId.class, Period.class),
-                lookup("payouts", PayoutId.class, Payout.class),
-                lookup("entries", EntryId.class, Payee.class),
-                lookup("prices", Sold.class, FixedPrice.class),
-                lookup("dailyUses", DailyUse.class, Boolean.class),
-                lookup("recoveryKeys", TownKey.class, KeyStatus.class));
+                unorderedTable("payouts", PayoutId.class, Payout.class),
+                unorderedTable("entries", EntryId.class, Payee.class),
+                unorderedTable("prices", Sold.class, FixedPrice.class),
+                unorderedTable("dailyUses", DailyUse.class, Boolean.class),
+                unorderedTable("recoveryKeys", TownKey.class, KeyStatus.class));
     }
 
     private void registerSchemes(SchemeRules schemes, ShopRules shops) {
-        act(SetScheme.class, schemes::setScheme);
-        act(SetState.class, schemes::setState);
-        act(Pause.class, schemes::pause);
-        act(SetLimits.class, schemes::setLimits);
-        act(SetPrice.class, schemes::setPrice);
+        voidCall(SetScheme.class, schemes::setScheme);
+        voidCall(SetState.class, schemes::setState);
+        voidCall(Pause.class, schemes::pause);
+        voidCall(SetLimits.class, schemes::setLimits);
+        voidCall(SetPrice.class, schemes::setPrice);
         query(ProductOf.class, schemes::productOf);
         query(Spendable.class, schemes::spendable);
-        act(Join.class, (join, context) -> shops.wish(context, join.scheme(), Wish.JOIN));
-        act(Leave.class, (leave, context) -> shops.wish(context, leave.scheme(), Wish.LEAVE));
-        act(Admit.class, shops::admit);
-        act(Dismiss.class, shops::dismiss);
-        act(Suspend.class, shops::suspend);
-        act(Reinstate.class, shops::reinstate);
+        voidCall(Join.class, (join, context) -> shops.wish(context, join.scheme(), Wish.JOIN));
+        voidCall(Leave.class, (leave, context) -> shops.wish(context, leave.scheme(), Wish.LEAVE));
+        voidCall(Admit.class, shops::admit);
+        voidCall(Dismiss.class, shops::dismiss);
+        voidCall(Suspend.class, shops::suspend);
+        voidCall(Reinstate.class, shops::reinstate);
     }
 
     private void registerRights(RightRules rights, CardRules cards) {
-        act(Issue.class, rights::issue);
-        act(Correct.class, rights::correct);
-        act(BlockRight.class, rights::block);
-        act(UnblockRight.class, rights::unblock);
-        act(IssueLetter.class, rights::issueLetter);
-        act(RevokeLetter.class, rights::revokeLetter);
-        act(ReleaseRight.class, rights::release);
-        act(IssueCoupon.class, cards::issueCoupon);
-        act(IssueCard.class, cards::issueCard);
-        act(TopUp.class, cards::topUp);
-        act(BlockCard.class, cards::block);
+        voidCall(Issue.class, rights::issue);
+        voidCall(Correct.class, rights::correct);
+        voidCall(BlockRight.class, rights::block);
+        voidCall(UnblockRight.class, rights::unblock);
+        voidCall(IssueLetter.class, rights::issueLetter);
+        voidCall(RevokeLetter.class, rights::revokeLetter);
+        voidCall(ReleaseRight.class, rights::release);
+        voidCall(IssueCoupon.class, cards::issueCoupon);
+        voidCall(IssueCard.class, cards::issueCard);
+        voidCall(TopUp.class, cards::topUp);
+        voidCall(BlockCard.class, cards::block);
     }
 
     private void registerPayments(PointOfSaleRules pointOfSale, BookingRules bookings, ClaimRules claims) {
         call(Pay.class, pointOfSale::pay);
         query(ScanOf.class, pointOfSale::scan);
-        act(Confirm.class, bookings::confirm);
-        act(Cancel.class, bookings::cancel);
+        voidCall(Confirm.class, bookings::confirm);
+        voidCall(Cancel.class, bookings::cancel);
         query(Due.class, bookings::due);
-        act(ApproveClaim.class, claims::approve);
-        act(EnterBill.class, claims::enter);
+        voidCall(ApproveClaim.class, claims::approve);
+        voidCall(EnterBill.class, claims::enter);
     }
 
     private void registerCash(RefundRules refunds, PayoutRules payouts) {
-        act(Refund.class, refunds::refund);
-        act(Offset.class, refunds::offset);
-        act(WriteOff.class, refunds::writeOff);
-        act(Repay.class, payouts::repay);
-        act(PayOut.class, payouts::payOut);
-        act(ClosePeriod.class, payouts::closePeriod);
-        act(NoteDebit.class, payouts::noteDebit);
-        act(Settle.class, payouts::settle);
+        voidCall(Refund.class, refunds::refund);
+        voidCall(Offset.class, refunds::offset);
+        voidCall(WriteOff.class, refunds::writeOff);
+        voidCall(Repay.class, payouts::repay);
+        voidCall(PayOut.class, payouts::payOut);
+        voidCall(ClosePeriod.class, payouts::closePeriod);
+        voidCall(NoteDebit.class, payouts::noteDebit);
+        voidCall(Settle.class, payouts::settle);
         query(OpenPeriodOf.class, (of, state) -> payouts.openPeriod(state, of.town()));
     }
 

@@ -39,7 +39,7 @@ final class EntitlementChecks {
 
     /** Returns the id of the calling order, or the transaction id for a governance decision. */
     static Hash orderOf(CallContext context) {
-        return context.order().map(CallContext.ApprovedOrder::id).orElse(context.transactionId());
+        return context.approvals().order().map(ApprovalContext.ApprovedOrder::id).orElse(context.transactionId());
     }
 
     /** Converts a quantity to cents; reverts if the scheme uses a different measure. */
@@ -93,7 +93,7 @@ final class EntitlementChecks {
 
     /** For a call that replaces a value: prevents a stale order from overwriting a later change. */
     static void replace(CallContext context, String kind, Bytes subject) throws ContractRevert {
-        context.requireNotOvertaken(kind, subject);
-        context.noteAct(kind, subject);
+        context.approvals().requireNotSuperseded(kind, subject);
+        context.approvals().recordAction(kind, subject);
     }
 }

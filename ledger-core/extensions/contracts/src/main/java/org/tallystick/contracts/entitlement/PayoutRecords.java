@@ -4,7 +4,7 @@ import static org.tallystick.contracts.entitlement.SchemeRecords.CENTS;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.tallystick.contract.AlwaysPossible;
+import org.tallystick.contract.AllowedWhilePaused;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
@@ -96,7 +96,7 @@ public final class PayoutRecords {
      * The shop (unless suspended) or an issuer refunds part of a payment. The beneficiary gets what the payee's unpaid earnings
      * cover. The rest is a counter-claim, which is credited as earnings or a repayment cover it.
      */
-    @AlwaysPossible
+    @AllowedWhilePaused
     public record Refund(PaymentId payment, Quantity amount) implements Call<Void> {}
 
     /** Offsets up to four more counter-claims against a payee's earnings. Open to any account; a keeper sends it when needed. */

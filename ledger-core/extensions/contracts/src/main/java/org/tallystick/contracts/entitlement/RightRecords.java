@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.contract.AlwaysPossible;
+import org.tallystick.contract.AllowedWhilePaused;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
@@ -208,7 +208,7 @@ public final class RightRecords {
     public record Correct(AccountId right, Quantity granted, Ground ground) implements Call<Void> {}
 
     /** Blocks a right's payments, claims and payouts. Requires a clerk or issuer. */
-    @AlwaysPossible
+    @AllowedWhilePaused
     public record BlockRight(AccountId right) implements Call<Void> {}
 
     /** Unblocks a right, unless it was blocked after the order was prepared. Requires an issuer. */
@@ -218,7 +218,7 @@ public final class RightRecords {
     public record IssueLetter(AccountId right, Parent parent, AccountId key) implements Call<Void> {}
 
     /** A clerk or issuer revokes a parent's letter and phone, even if the phone has moved to another key. */
-    @AlwaysPossible
+    @AllowedWhilePaused
     public record RevokeLetter(AccountId right, Parent parent) implements Call<Void> {}
 
     /**
@@ -246,7 +246,7 @@ public final class RightRecords {
     public record TopUp(AccountId card, Quantity amount) implements Call<Void> {}
 
     /** A clerk or issuer permanently blocks a card. Its balance returns to the right. */
-    @AlwaysPossible
+    @AllowedWhilePaused
     public record BlockCard(AccountId card) implements Call<Void> {}
 
     /** Returns a right. It reveals a person's balance, so a gateway must not expose it to shops. */

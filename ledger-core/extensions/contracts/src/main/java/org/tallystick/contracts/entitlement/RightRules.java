@@ -97,13 +97,13 @@ record RightRules(EntitlementTables tables, Authority authority, CardRules cards
         Right right = tables.right(context, call.right());
         authority.clerkOrIssuer(context, right.scheme().name(), Amount.ZERO);
         setBlocked(context, call.right(), right, true);
-        context.noteAct(BLOCK, tables.rights().stateKey(call.right()));
+        context.approvals().recordAction(BLOCK, tables.rights().stateKey(call.right()));
     }
 
     void unblock(UnblockRight call, CallContext context) throws ContractRevert {
         Right right = tables.right(context, call.right());
         authority.issuer(context, right.scheme().name(), Amount.ZERO);
-        context.requireNotOvertaken(BLOCK, tables.rights().stateKey(call.right()));
+        context.approvals().requireNotSuperseded(BLOCK, tables.rights().stateKey(call.right()));
         setBlocked(context, call.right(), right, false);
     }
 
@@ -121,14 +121,14 @@ record RightRules(EntitlementTables tables, Authority authority, CardRules cards
         requireSameFamily(context, call.right());
         LetterId id = new LetterId(call.right(), call.parent());
         Optional<Letter> old = tables.letters().get(context, id);
-        context.requireNotOvertaken(
+        context.approvals().requireNotSuperseded(
                 revocationKindOf(call.key()), tables.rights().stateKey(call.right()));
         putLetter(context, id, call.key());
         if (old.isPresent()) {
-            context.requireNotOvertaken(LETTER, tables.letters().stateKey(id));
+            context.approvals().requireNotSuperseded(LETTER, tables.letters().stateKey(id));
             deactivate(context, id, old.get());
         }
-        context.noteAct(LETTER, tables.letters().stateKey(id));
+        context.approvals().recordAction(LETTER, tables.letters().stateKey(id));
         context.emit(new LetterIssued(call.right(), call.parent()));
     }
 
@@ -158,12 +158,12 @@ record RightRules(EntitlementTables tables, Authority authority, CardRules cards
                 new MoneyUnderWay());
         revoke(context, new LetterId(call.right(), Parent.FIRST));
         revoke(context, new LetterId(call.right(), Parent.SECOND));
-        context.noteAct(RELEASE, call.right().hash().toBytes());
+        context.approvals().recordAction(RELEASE, call.right().hash().toBytes());
     }
 
     /** An order that predates a release was intended for the previous family, which has the letter, paper medium or bill. */
     static void requireSameFamily(CallContext context, AccountId right) throws ContractRevert {
-        context.requireNotOvertaken(RELEASE, right.hash().toBytes());
+        context.approvals().requireNotSuperseded(RELEASE, right.hash().toBytes());
     }
 
     private void revoke(CallContext context, LetterId id) throws ContractRevert {
@@ -180,7 +180,7 @@ record RightRules(EntitlementTables tables, Authority authority, CardRules cards
     }
 
     private void deactivate(CallContext context, LetterId id, Letter letter) throws ContractRevert {
-        context.noteAct(revocationKindOf(letter.key()), tables.rights().stateKey(id.right()));
+        context.approvals().recordAction(revocationKindOf(letter.key()), tables.rights().stateKey(id.right()));
         if (letter.phone().isPresent()) {
             cards.deactivate(context, letter.phone().get(), CardState.BLOCKED);
         }

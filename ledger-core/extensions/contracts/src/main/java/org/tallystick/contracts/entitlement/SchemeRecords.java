@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.contract.AlwaysPossible;
+import org.tallystick.contract.AllowedWhilePaused;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
@@ -283,7 +283,7 @@ public final class SchemeRecords {
     public record SetState(Scheme scheme, State state) implements Call<Void> {}
 
     /** Pauses an active scheme. Requires a clerk or issuer. */
-    @AlwaysPossible
+    @AllowedWhilePaused
     public record Pause(Scheme scheme) implements Call<Void> {}
 
     /** Limits a product's sales, which are counted from when its first limit is set. Requires an issuer. */
@@ -312,7 +312,7 @@ public final class SchemeRecords {
     public record Dismiss(Scheme scheme, AccountId shop) implements Call<Void> {}
 
     /** Suspends a shop's sales, refunds and payouts in all schemes. Requires a clerk or issuer with town-wide scope. */
-    @AlwaysPossible
+    @AllowedWhilePaused
     public record Suspend(Town town, AccountId shop) implements Call<Void> {}
 
     /** Lifts a suspension, unless one was imposed after the order was prepared. Requires an issuer with town-wide scope. */

@@ -97,13 +97,13 @@ record SchemeRules(EntitlementTables tables, Authority authority) {
         require(plan.state() != State.CLOSED && call.state() != State.WAITING, new WrongState(plan.state()));
         Bytes scheme = tables.plans().stateKey(call.scheme());
         if (call.state() == State.PAUSED) {
-            context.noteAct(PAUSE, scheme);
+            context.approvals().recordAction(PAUSE, scheme);
         } else if (call.state() == State.CLOSED) {
-            context.requireNotOvertaken(RESUMPTION, scheme);
-            context.requireNotOvertaken(TERMS, scheme);
+            context.approvals().requireNotSuperseded(RESUMPTION, scheme);
+            context.approvals().requireNotSuperseded(TERMS, scheme);
         } else if (plan.state() == State.PAUSED) {
-            context.requireNotOvertaken(PAUSE, scheme);
-            context.noteAct(RESUMPTION, scheme);
+            context.approvals().requireNotSuperseded(PAUSE, scheme);
+            context.approvals().recordAction(RESUMPTION, scheme);
         }
         putState(context, call.scheme(), plan, call.state());
     }
@@ -115,7 +115,7 @@ record SchemeRules(EntitlementTables tables, Authority authority) {
             require(plan.state() == State.ACTIVE, new WrongState(plan.state()));
             putState(context, call.scheme(), plan, State.PAUSED);
         }
-        context.noteAct(PAUSE, tables.plans().stateKey(call.scheme()));
+        context.approvals().recordAction(PAUSE, tables.plans().stateKey(call.scheme()));
     }
 
     private void putState(CallContext context, Scheme scheme, Plan plan, State state) {

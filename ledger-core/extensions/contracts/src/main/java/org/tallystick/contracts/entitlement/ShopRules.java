@@ -50,7 +50,7 @@ record ShopRules(EntitlementTables tables, Authority authority) {
         authority.issuer(context, call.scheme().name(), Amount.ZERO);
         Payee shop = new Payee(call.scheme(), call.shop());
         put(context, shop, new Admission(tables.admission(context, shop).wish(), false, List.of()));
-        context.noteAct(ADMISSION, tables.admissions().stateKey(shop));
+        context.approvals().recordAction(ADMISSION, tables.admissions().stateKey(shop));
     }
 
     private void put(CallContext context, Payee shop, Admission admission) throws ContractRevert {
@@ -63,12 +63,12 @@ record ShopRules(EntitlementTables tables, Authority authority) {
     void suspend(Suspend call, CallContext context) throws ContractRevert {
         authority.clerkOrIssuer(context, call.town().name(), Amount.ZERO);
         setSuspended(context, call.town(), call.shop(), true);
-        context.noteAct(SUSPENSION, tables.shops().stateKey(new ShopId(call.town(), call.shop())));
+        context.approvals().recordAction(SUSPENSION, tables.shops().stateKey(new ShopId(call.town(), call.shop())));
     }
 
     void reinstate(Reinstate call, CallContext context) throws ContractRevert {
         authority.issuer(context, call.town().name(), Amount.ZERO);
-        context.requireNotOvertaken(SUSPENSION, tables.shops().stateKey(new ShopId(call.town(), call.shop())));
+        context.approvals().requireNotSuperseded(SUSPENSION, tables.shops().stateKey(new ShopId(call.town(), call.shop())));
         setSuspended(context, call.town(), call.shop(), false);
     }
 

@@ -78,18 +78,18 @@ record BuiltInOperations(RunningKit kit, ApplicationDefinition definition, Runna
                 ListJournal.class, oversight, (operation, request) -> lists.journal(operation, hiddenFrom(request)));
         definition.read(ShowChange.class, oversight, (operation, request) -> change(changes, operation, request));
 
-        definition.act(SubmitOrder.class, signatories, (write, request) -> {
+        definition.voidWrite(SubmitOrder.class, signatories, (write, request) -> {
             Hash order = write.signed().statement().id(kit.ledger().chainId(), request.caller());
             requireCalls(order);
             relay(request, write.signed(), order, new ApprovalsContract.Prepare(write.signed()));
         });
-        definition.act(SubmitApproval.class, signatories, (write, request) -> {
+        definition.voidWrite(SubmitApproval.class, signatories, (write, request) -> {
             Hash order = write.signed().statement().order();
             requireCalls(order);
             checkApprover(order, request);
             relay(request, write.signed(), order, new ApprovalsContract.Approve(write.signed()));
         });
-        definition.act(
+        definition.voidWrite(
                 SubmitRejection.class,
                 signatories,
                 (write, request) -> relay(

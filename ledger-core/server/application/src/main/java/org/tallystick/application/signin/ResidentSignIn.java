@@ -88,12 +88,12 @@ public final class ResidentSignIn {
         // Access.ANYONE has a shared rate limit, which an attacker could exhaust to keep residents out.
         Access everyKey = Access.of(caller -> true);
         application.read(BeginResidentSignIn.class, everyKey, (begin, request) -> service.begin(request.caller()));
-        application.act(
+        application.voidWrite(
                 FinishResidentSignIn.class,
                 everyKey.maxConcurrent(MAX_CONCURRENT_SIGN_INS),
                 (finish, request) -> service.finish(request.caller(), finish));
         application.read(ShowResidentSession.class, everyKey, (show, request) -> service.state(request.caller()));
-        application.act(ResidentSignOut.class, everyKey, (signOut, request) -> sessions.end(request.caller()));
+        application.voidWrite(ResidentSignOut.class, everyKey, (signOut, request) -> sessions.end(request.caller()));
         application.reserveCapacityFor(Access.resident());
         application.every(REMOVAL_INTERVAL, clerk -> sessions.removeEnded());
     }

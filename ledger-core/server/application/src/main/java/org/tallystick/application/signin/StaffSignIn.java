@@ -238,12 +238,12 @@ public final class StaffSignIn {
         Access supervisors = supervisor.map(Access::staff).orElse(staff);
         application.read(BeginSignIn.class, everyKey, desk::begin);
         application.write(FinishSignIn.class, everyKey.maxConcurrent(MAX_CONCURRENT_SIGN_INS), desk::finish);
-        application.act(SignOut.class, staff, (signOut, request) -> desk.signOut(request.caller()));
-        application.act(ShutOut.class, supervisors, supervisor.isPresent() ? desk::lockOut : desk::lockOutColleague);
-        application.act(LetBackIn.class, supervisors, supervisor.isPresent() ? desk::unlock : desk::unlockColleague);
-        application.act(SubmitVouching.class, staff.rateLimitPerKey(DEVICE_WRITES_PER_MINUTE), desk::vouch);
-        application.act(SubmitConfirmation.class, staff.rateLimitPerKey(DEVICE_WRITES_PER_MINUTE), desk::confirm);
-        application.act(RetireDevice.class, staff.rateLimitPerKey(DEVICE_WRITES_PER_MINUTE), desk::withdraw);
+        application.voidWrite(SignOut.class, staff, (signOut, request) -> desk.signOut(request.caller()));
+        application.voidWrite(ShutOut.class, supervisors, supervisor.isPresent() ? desk::lockOut : desk::lockOutColleague);
+        application.voidWrite(LetBackIn.class, supervisors, supervisor.isPresent() ? desk::unlock : desk::unlockColleague);
+        application.voidWrite(SubmitVouching.class, staff.rateLimitPerKey(DEVICE_WRITES_PER_MINUTE), desk::vouch);
+        application.voidWrite(SubmitConfirmation.class, staff.rateLimitPerKey(DEVICE_WRITES_PER_MINUTE), desk::confirm);
+        application.voidWrite(RetireDevice.class, staff.rateLimitPerKey(DEVICE_WRITES_PER_MINUTE), desk::withdraw);
         application.read(ListStaff.class, staff, (list, request) -> desk.staff(list));
         application.read(ListSignIns.class, staff, (list, request) -> desk.signIns(list));
         application.every(REMOVAL_INTERVAL, clerk -> desk.removeExpiredRoles());

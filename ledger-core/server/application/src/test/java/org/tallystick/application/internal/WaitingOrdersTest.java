@@ -84,14 +84,14 @@ class WaitingOrdersTest {
                     officer,
                     (write, request) ->
                             request.file(Edit.create(new Bed(write.number()))).id());
-            ward.act(ReplaceBed.class, officer, (write, request) -> request.fileAll(replacement(write)));
+            ward.voidWrite(ReplaceBed.class, officer, (write, request) -> request.fileAll(replacement(write)));
             ward.oversight("officer", "auditor");
             ward.write(
                     AdmitPatient.class,
                     officer,
                     (write, request) ->
                             request.file(Edit.create(new Patient("Aal"))).id());
-            ward.act(
+            ward.voidWrite(
                     RenamePatient.class,
                     officer,
                     (write, request) -> request.file(

@@ -18,7 +18,7 @@ import org.tallystick.contract.Blob;
 import org.tallystick.contracts.agreement.InvoiceRecords.BookProgress;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.examples.municipality.books.DeliveryOperations.DeliveryStatus;
-import org.tallystick.examples.municipality.books.DeliveryOperations.HurryLink;
+import org.tallystick.examples.municipality.books.DeliveryOperations.RetryLinkNow;
 import org.tallystick.examples.municipality.books.DeliveryOperations.ShowDeliveries;
 import org.tallystick.examples.municipality.books.SettlementOperations.BalanceSheet;
 import org.tallystick.examples.municipality.books.SettlementOperations.FetchTransferFile;
@@ -57,7 +57,7 @@ public record BooksDesk(DemoOrganisation organisation) {
 
     /** Waits until all entries are delivered and all reports are acknowledged. */
     public void awaitDelivered() {
-        organisation.manager().call(new HurryLink());
+        organisation.manager().call(new RetryLinkNow());
         DemoWait.await("the financial system of " + organisation.id(), () -> {
             BookProgress progress = deliveries().progress();
             boolean isDone =

@@ -16,7 +16,7 @@ import org.tallystick.examples.municipality.letters.LetterOperations.DecisionLet
 import org.tallystick.examples.municipality.letters.LetterOperations.DueLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.FindDueLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.LetterLanguage;
-import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
+import org.tallystick.examples.municipality.letters.LetterOperations.LetterAddressee;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.PreparedLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.ReplaceLetter;
@@ -54,9 +54,9 @@ public final class Postroom {
 
     /** The operation that sends the letters of a household. */
     public static PrepareLetters lettersOf(Hash id, Household household) {
-        List<LetterWish> parents = Stream.of(Parent.values())
+        List<LetterAddressee> parents = Stream.of(Parent.values())
                 .limit(household.parents().size())
-                .map(parent -> new LetterWish(id, parent))
+                .map(parent -> new LetterAddressee(id, parent))
                 .toList();
         return new PrepareLetters(parents, LetterLanguage.NL);
     }
@@ -72,8 +72,8 @@ public final class Postroom {
         Optional<Long> after = Optional.of(0L);
         while (after.isPresent()) {
             DueLetters due = town.officer(0).call(new FindDueLetters(after.get()));
-            List<LetterWish> parents = due.letters().stream()
-                    .map(letter -> new LetterWish(letter.household(), letter.parent()))
+            List<LetterAddressee> parents = due.letters().stream()
+                    .map(letter -> new LetterAddressee(letter.household(), letter.parent()))
                     .toList();
             if (!parents.isEmpty()) {
                 letters.addAll(town.carryOut(new PrepareLetters(parents, LetterLanguage.NL))

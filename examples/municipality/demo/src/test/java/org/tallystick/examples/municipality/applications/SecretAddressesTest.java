@@ -31,7 +31,7 @@ import org.tallystick.examples.municipality.families.ListOperations.Aspect;
 import org.tallystick.examples.municipality.families.ListOperations.ListChange;
 import org.tallystick.examples.municipality.families.ListOperations.PreviewList;
 import org.tallystick.examples.municipality.letters.LetterOperations.LetterLanguage;
-import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
+import org.tallystick.examples.municipality.letters.LetterOperations.LetterAddressee;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.PreparedLetters;
 import org.tallystick.model.Bytes;
@@ -82,7 +82,7 @@ class SecretAddressesTest {
                 List.of(town.officer(new ShowApplication(id)), town.officer(new AssessApplication(id, AS_DECLARED))));
         responses.add(town.notes(grant(id)));
         PreparedLetters letters = town.officer(
-                new PrepareLetters(List.of(new LetterWish(household().id(), Parent.FIRST)), LetterLanguage.NL));
+                new PrepareLetters(List.of(new LetterAddressee(household().id(), Parent.FIRST)), LetterLanguage.NL));
         responses.addAll(List.of(
                 letters,
                 town.notes(town.approve(letters.order())),

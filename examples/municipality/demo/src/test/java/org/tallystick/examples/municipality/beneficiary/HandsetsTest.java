@@ -49,7 +49,7 @@ import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm
 import org.tallystick.examples.municipality.harness.TownHarnessLedger;
 import org.tallystick.examples.municipality.letters.LetterOperations.BlockLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.LetterLanguage;
-import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
+import org.tallystick.examples.municipality.letters.LetterOperations.LetterAddressee;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.ReplaceLetter;
 import org.tallystick.examples.municipality.requests.RequestOperations.CloseComplaint;
@@ -260,7 +260,7 @@ class HandsetsTest {
 
         town.loseSecrets();
 
-        LetterWish wish = new LetterWish(family.id(), Parent.FIRST);
+        LetterAddressee wish = new LetterAddressee(family.id(), Parent.FIRST);
         town.rejects("NoLetters", new PrepareLetters(List.of(wish), LetterLanguage.NL));
         assertRejected("BlockedLetter", () -> town.call(code, theft));
     }

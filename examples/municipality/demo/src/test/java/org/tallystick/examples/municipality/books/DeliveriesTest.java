@@ -16,7 +16,7 @@ import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.examples.municipality.books.DeliveryOperations.AsideEntry;
 import org.tallystick.examples.municipality.books.DeliveryOperations.BookedByHand;
 import org.tallystick.examples.municipality.books.DeliveryOperations.DeliveryStatus;
-import org.tallystick.examples.municipality.books.DeliveryOperations.HurryLink;
+import org.tallystick.examples.municipality.books.DeliveryOperations.RetryLinkNow;
 import org.tallystick.examples.municipality.books.DeliveryOperations.OfferEntries;
 import org.tallystick.examples.municipality.books.DeliveryOperations.SetEntryAside;
 import org.tallystick.examples.municipality.books.DeliveryOperations.ShowDeliveries;
@@ -64,7 +64,7 @@ class DeliveriesTest extends HarnessBooks {
         assertThat(status().next().orElseThrow().reference()).matches("rivierstad:2027-00001-[0-9A-F]{6}");
 
         books.setFailureMode(FailureMode.HEALTHY);
-        town.call(town.manager(), new HurryLink());
+        town.call(town.manager(), new RetryLinkNow());
         town.runTasks();
         assertThat(town.health()).isEmpty();
         assertThat(books.bookings())

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.tallystick.examples.municipality.books.FinanceLink.Answer;
 import org.tallystick.examples.municipality.books.FinanceLinkException.Kind;
 import org.tallystick.examples.municipality.books.FinanceReport.Booked;
-import org.tallystick.examples.municipality.books.FinanceReport.Garbled;
+import org.tallystick.examples.municipality.books.FinanceReport.Malformed;
 import org.tallystick.examples.municipality.books.FinanceReport.Paid;
 import org.tallystick.examples.municipality.books.FolderFinanceLink.DeliveryStage;
 
@@ -186,7 +186,7 @@ class FolderFinanceLinkTest {
         report("other.tmp", BOOKED, 60);
         Files.createSymbolicLink(
                 folder.resolve("incoming/link.json"), Files.writeString(root.resolve("secret"), BOOKED));
-        assertThat(link().reports()).containsExactly(new Garbled("huge"), new Garbled("old"));
+        assertThat(link().reports()).containsExactly(new Malformed("huge"), new Malformed("old"));
     }
 
     @Test

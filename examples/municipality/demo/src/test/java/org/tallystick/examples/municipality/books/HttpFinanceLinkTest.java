@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.examples.municipality.books.FinanceLinkException.Kind;
 import org.tallystick.examples.municipality.books.FinanceReport.Booked;
-import org.tallystick.examples.municipality.books.FinanceReport.Garbled;
+import org.tallystick.examples.municipality.books.FinanceReport.Malformed;
 
 /** The link against receivers that misbehave, over a socket. */
 class HttpFinanceLinkTest {
@@ -151,7 +151,7 @@ class HttpFinanceLinkTest {
         String listed = "{'reports':[7,{'id':'a'},{'id':'b','kind':'booked','reference':'F-1'}]}";
         script = exchange -> respond(exchange, 200, listed.replace('\'', '"'));
         HttpFinanceLink link = link(Duration.ofMinutes(1));
-        assertThat(link.reports()).containsExactly(new Garbled("a"), new Booked("b", "F-1"));
+        assertThat(link.reports()).containsExactly(new Malformed("a"), new Booked("b", "F-1"));
         script = exchange -> respond(exchange, 200, "[]");
         assertFault(Kind.BAD_ANSWER, link::reports);
     }

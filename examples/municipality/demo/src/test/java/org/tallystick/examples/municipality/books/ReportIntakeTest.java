@@ -12,7 +12,7 @@ import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceDues;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.examples.municipality.books.FinanceLink.Answer;
 import org.tallystick.examples.municipality.books.FinanceReport.Booked;
-import org.tallystick.examples.municipality.books.FinanceReport.Garbled;
+import org.tallystick.examples.municipality.books.FinanceReport.Malformed;
 import org.tallystick.examples.municipality.books.FinanceReport.Paid;
 import org.tallystick.examples.municipality.books.FinanceReport.Refused;
 import org.tallystick.examples.municipality.books.SettlementOperations.PrepareUndo;
@@ -116,7 +116,7 @@ class ReportIntakeTest extends HarnessBooks {
 
     @Test
     void whatDoesNotFitWaitsForAPersonWithoutFreeText() {
-        take(new Garbled("r-7"), new Refused("b", reference), new Booked("c", "Mevrouw Jansen, Dorpsstraat 1"));
+        take(new Malformed("r-7"), new Refused("b", reference), new Booked("c", "Mevrouw Jansen, Dorpsstraat 1"));
         assertThat(sheet(town).discrepancies())
                 .map(open -> open.found().outcome() + " " + open.found().reference())
                 .containsExactlyInAnyOrder("UNREADABLE r-7", "REFUSED " + reference, "UNKNOWN_NUMBER ");

@@ -36,7 +36,7 @@ import org.tallystick.examples.municipality.families.FamilyOperations.FamilyForm
 import org.tallystick.examples.municipality.families.FamilyOperations.MemberForm;
 import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
 import org.tallystick.examples.municipality.letters.LetterOperations.LetterLanguage;
-import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
+import org.tallystick.examples.municipality.letters.LetterOperations.LetterAddressee;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.PreparedLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.ReplaceLetter;
@@ -143,7 +143,7 @@ abstract class LetterCases {
 
         edit(family, 1, HOME, PARENT, new ParentForm("O. Visser", OFFICERS_HOME, false));
         PrepareLetters toHerself =
-                new PrepareLetters(List.of(new LetterWish(family.id(), Parent.SECOND)), LetterLanguage.NL);
+                new PrepareLetters(List.of(new LetterAddressee(family.id(), Parent.SECOND)), LetterLanguage.NL);
         assertThatThrownBy(() -> officer.call(toHerself)).hasMessage("AddressNotInRegister");
         assertNoticeAtHome(family, FamilyChange.PARENTS);
 

@@ -42,7 +42,7 @@ import org.tallystick.examples.municipality.families.FamilyOperations.MemberForm
 import org.tallystick.examples.municipality.families.FamilyOperations.MoveMember;
 import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
 import org.tallystick.examples.municipality.letters.LetterOperations.LetterLanguage;
-import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
+import org.tallystick.examples.municipality.letters.LetterOperations.LetterAddressee;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.PreparedLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.ReplaceLetter;
@@ -77,7 +77,7 @@ class LetterOrdersTest {
     private PrepareLetters letterTo(Parent... parents) {
         return new PrepareLetters(
                 Stream.of(parents)
-                        .map(parent -> new LetterWish(family.id(), parent))
+                        .map(parent -> new LetterAddressee(family.id(), parent))
                         .toList(),
                 LetterLanguage.EN);
     }
@@ -282,7 +282,7 @@ class LetterOrdersTest {
         assertThat(keyOnLedger()).isEmpty();
         town.rejects(
                 "AddressNotInRegister",
-                new PrepareLetters(List.of(new LetterWish(own.id(), Parent.FIRST)), LetterLanguage.NL));
+                new PrepareLetters(List.of(new LetterAddressee(own.id(), Parent.FIRST)), LetterLanguage.NL));
         assertThat(noticesAt("Dorpsstraat 1")).containsExactly(FamilyChange.MEMBERS);
     }
 

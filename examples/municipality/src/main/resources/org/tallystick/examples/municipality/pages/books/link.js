@@ -110,7 +110,7 @@ function condition({ isLinked, delivering, reading, next }) {
   }
   const { kind, status, since, nextTry } = failure;
   const retry = async () => {
-    await read('HurryLink', {});
+    await read('RetryLinkNow', {});
     await redraw(t('link.hurried'));
   };
   return [

@@ -22,7 +22,7 @@ import {
 } from '../kit/kit.js';
 import { t } from './texts.js';
 
-/** @typedef {{household: string, parent: string}} LetterWish */
+/** @typedef {{household: string, parent: string}} LetterAddressee */
 /** @typedef {{at: string, order?: Summary, letters: number, codes: number, isAtDesk: boolean}} RunView */
 
 /** @returns {HTMLElement} */
@@ -33,7 +33,7 @@ export function languageField() {
 /**
  * The action of a form with a `languageField`.
  * @param {string} label
- * @param {LetterWish[]} wishes
+ * @param {LetterAddressee[]} wishes
  * @returns {FormAction}
  */
 export function sendAction(label, wishes) {

@@ -55,7 +55,7 @@ class ContractTypesTest {
             super("car-park", 1);
             table("tills", Long.class, Cash.class);
             table("vans", Long.class, Van.class);
-            act(Park.class, (park, context) -> {});
+            voidCall(Park.class, (park, context) -> {});
         }
     }
 
@@ -111,7 +111,7 @@ class ContractTypesTest {
     public static final class Census extends RecordContract {
         Census() {
             super("car-park", 1);
-            act(Count.class, (count, context) -> {});
+            voidCall(Count.class, (count, context) -> {});
         }
     }
 

@@ -8,4 +8,4 @@ import java.lang.annotation.Target;
 /** Marks a call that remains available while its contract is paused, such as a refund. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
-public @interface AlwaysPossible {}
+public @interface AllowedWhilePaused {}
