@@ -102,7 +102,8 @@ public final class CallOutcome<R> {
     public List<Event> events() {
         List<Event> events = new ArrayList<>();
         for (ContractEvent event : receiptOrThrow().events()) {
-            findCodec(event.contract(), event.name(), Optional.of(codec), codecs).ifPresent(known -> events.add(read(known, event)));
+            findCodec(event.contract(), event.name(), Optional.of(codec), codecs)
+                    .ifPresent(known -> events.add(read(known, event)));
         }
         return events;
     }

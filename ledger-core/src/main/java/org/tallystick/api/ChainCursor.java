@@ -57,7 +57,8 @@ public record ChainCursor(long height, int index, Optional<Hash> hash) {
     public ChainCursor {
         Objects.requireNonNull(hash, "hash");
         if (height < 0 || index < 0) {
-            throw new IllegalArgumentException("a cursor is at height 0 or above, and index 0 or above, not " + height + " and " + index);
+            throw new IllegalArgumentException(
+                    "a cursor is at height 0 or above, and index 0 or above, not " + height + " and " + index);
         }
         if (index > 0 && hash.isEmpty()) {
             throw new IllegalArgumentException("a cursor inside or after a block needs that block's hash");
@@ -155,9 +156,7 @@ public record ChainCursor(long height, int index, Optional<Hash> hash) {
         if (next.height() != nextHeight()) {
             throw new IllegalArgumentException("the next block is " + nextHeight() + ", not " + next.height());
         }
-        return conflictsWith(next)
-                ? Optional.empty()
-                : Optional.of(after(next.height(), next.hash()));
+        return conflictsWith(next) ? Optional.empty() : Optional.of(after(next.height(), next.hash()));
     }
 
     /** Returns whether a block at this cursor's height, or the next, is in another history. False at all other heights. */

@@ -69,8 +69,8 @@ final class LogSubscription implements Subscription {
             return;
         }
         BlockRef block = backlog.block();
-        Subscription events = ledger.subscribe(
-                Appended.class, ChainCursor.after(block.height(), block.hash()), this::onAppended);
+        Subscription events =
+                ledger.subscribe(Appended.class, ChainCursor.after(block.height(), block.hash()), this::onAppended);
         events.ended().thenRun(() -> ended.complete(null)).exceptionally(this::fail);
         closed.thenRun(events::close).exceptionally(this::fail);
     }

@@ -36,7 +36,8 @@ public final class RevertedException extends LedgerException {
         this(code, null, plainText(code, message), OptionalInt.empty(), null);
     }
 
-    private RevertedException(String code, Reason reason, UnaryOperator<String> text, OptionalInt call, Receipt receipt) {
+    private RevertedException(
+            String code, Reason reason, UnaryOperator<String> text, OptionalInt call, Receipt receipt) {
         super((call.isPresent() ? "call " + (call.getAsInt() + 1) + ": " : "") + text.apply("en"));
         this.call = call;
         this.code = code;
@@ -58,7 +59,8 @@ public final class RevertedException extends LedgerException {
      * Creates the exception for a record contract. The text comes from the on-chain schema, so the application does not need
      * the record class.
      */
-    static RevertedException of(Outcome.Reverted reverted, Optional<ContractCodec> own, ContractCodecs codecs, Receipt receipt) {
+    static RevertedException of(
+            Outcome.Reverted reverted, Optional<ContractCodec> own, ContractCodecs codecs, Receipt receipt) {
         Reason reason = CallOutcome.findCodec(reverted.contract(), reverted.code(), own, codecs)
                 .flatMap(codec -> read(codec, reverted))
                 .orElse(null);
@@ -70,7 +72,8 @@ public final class RevertedException extends LedgerException {
     /** Creates the exception for an unsuccessful transaction, without the contract's schema. */
     static RevertedException of(Receipt receipt) {
         if (receipt.outcome() instanceof Outcome.Reverted reverted) {
-            return new RevertedException(reverted.code(), null, language -> describe(reverted), reverted.call(), receipt);
+            return new RevertedException(
+                    reverted.code(), null, language -> describe(reverted), reverted.call(), receipt);
         }
         Outcome.Cause cause = ((Outcome.Failed) receipt.outcome()).cause();
         String explanation = switch (cause) {
@@ -80,7 +83,8 @@ public final class RevertedException extends LedgerException {
                 "the call used up its resource limit; look for an endless loop, or do less work per call";
             case UNKNOWN_CONTRACT -> "it does not exist on this ledger";
         };
-        return new RevertedException(cause.name(), null, plainText(cause.name(), explanation), OptionalInt.empty(), receipt);
+        return new RevertedException(
+                cause.name(), null, plainText(cause.name(), explanation), OptionalInt.empty(), receipt);
     }
 
     /** Creates the exception for a rejected query, without the contract's schema. */

@@ -61,7 +61,8 @@ final class SimplexLoad {
         SignedTransaction transaction = transaction(arrivals.size());
         arrivals.add(arrival);
         for (SimMachine machine : receivers) {
-            machine.asApplication(ledger -> ledger.submitForOutcome(transaction).thenAccept(result -> onResult(arrival, result)));
+            machine.asApplication(
+                    ledger -> ledger.submitForOutcome(transaction).thenAccept(result -> onResult(arrival, result)));
         }
         cluster.scheduler().after(interval, this::submit);
     }

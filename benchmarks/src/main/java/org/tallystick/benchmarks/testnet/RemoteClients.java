@@ -58,7 +58,9 @@ final class RemoteClients implements AutoCloseable {
                     .gateways(List.of(gateway))
                     .connect()));
             issuer = ledgers.get(0).account(newKey());
-            asset = issuer.callForOutcome(new Issue(SYMBOL, issuer.id(), ONE)).join().resultOrThrow();
+            asset = issuer.callForOutcome(new Issue(SYMBOL, issuer.id(), ONE))
+                    .join()
+                    .resultOrThrow();
         } catch (RuntimeException e) {
             ledgers.forEach(RemoteLedger::close);
             throw e;
@@ -79,7 +81,8 @@ final class RemoteClients implements AutoCloseable {
         List<CompletableFuture<CallOutcome<Hash>>> issues = new ArrayList<>();
         for (int client = 0; client < sent.length(); client++) {
             accounts.add(ledgers.get(client % ledgers.size()).account(newKey()));
-            issues.add(issuer.callForOutcome(new Issue(SYMBOL, accounts.get(client).id(), Amount.of(FUNDS))));
+            issues.add(
+                    issuer.callForOutcome(new Issue(SYMBOL, accounts.get(client).id(), Amount.of(FUNDS))));
             loops.add(new CompletableFuture<>());
         }
         issues.forEach(issue -> issue.join().resultOrThrow());
@@ -123,9 +126,7 @@ final class RemoteClients implements AutoCloseable {
         loops.forEach(CompletableFuture::join);
         for (RemoteLedger ledger : ledgers) {
             // A client reads its own writes, so after this call its node has all transfers.
-            ledger.account(newKey())
-                    .call(new Issue(SYMBOL, issuer.id(), ONE))
-                    .join();
+            ledger.account(newKey()).call(new Issue(SYMBOL, issuer.id(), ONE)).join();
             List<CompletableFuture<Amount>> balances = accounts.stream()
                     .map(account -> ledger.query(new BalanceOf(asset, account.id())))
                     .toList();

@@ -46,7 +46,8 @@ class ReleaseLogTest {
             cluster.machine(3).setConsent(false);
             cluster.startAll();
             cluster.run(Duration.ofSeconds(3).toNanos());
-            caller.callForOutcomes(governor(0), SimContracts.parts(SimContracts.code(2)).toArray(Call<?>[]::new));
+            caller.callForOutcomes(
+                    governor(0), SimContracts.parts(SimContracts.code(2)).toArray(Call<?>[]::new));
             decide(SimContracts.release(2, 0).withGracePeriod(Duration.ofSeconds(10)));
             cluster.run(Duration.ofSeconds(20).toNanos());
         } finally {

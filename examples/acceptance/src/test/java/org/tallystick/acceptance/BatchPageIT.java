@@ -43,10 +43,12 @@ class BatchPageIT extends InBrowser {
             ledger.ready().join();
             AccountClient town = ledger.account(Town.MUNICIPALITY);
             Call<?> issue = new TokenContract.Issue("SWIM", Town.id(Town.FAMILY), Amount.of(5));
-            Receipt reverted =
-                    town.callForOutcome(CallBatch.of(issue, new Grants.Withdraw(7))).join().receiptOrThrow();
-            Receipt done =
-                    town.callForOutcome(CallBatch.of(issue, Town.grant(1, 30_000, "bicycle"))).join().receiptOrThrow();
+            Receipt reverted = town.callForOutcome(CallBatch.of(issue, new Grants.Withdraw(7)))
+                    .join()
+                    .receiptOrThrow();
+            Receipt done = town.callForOutcome(CallBatch.of(issue, Town.grant(1, 30_000, "bicycle")))
+                    .join()
+                    .receiptOrThrow();
             Page page = visitor("en", 1_280, gateway.uri().toString());
 
             for (Receipt receipt : List.of(reverted, done)) {

@@ -119,7 +119,10 @@ class DeveloperJourneyIT {
 
                     public Assets() {
                 """);
-        edit("src/main/java/example/Assets.java", "voidCall(Create", "voidCall(Appraise.class, this::appraise); voidCall(Create");
+        edit(
+                "src/main/java/example/Assets.java",
+                "voidCall(Create",
+                "voidCall(Appraise.class, this::appraise); voidCall(Create");
         Programs.Ended rejected = Programs.attempt(maven());
         assertThat(rejected.code()).isNotZero();
         assertThat(rejected.output()).containsPattern("Assets.java:\\[29,\\d+] System.nanoTime: use context.timestamp");

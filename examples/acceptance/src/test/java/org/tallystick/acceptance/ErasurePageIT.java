@@ -80,7 +80,10 @@ class ErasurePageIT extends InBrowser {
                 .callForOutcome(new Grants.Prove(Attachment.of(new Grants.Bill("Jansen", Blob.of(Bytes.utf8("scan"))))))
                 .join()
                 .resultOrThrow();
-        ledger.account(MUNICIPALITY).callForOutcome(new Erase(List.of(bill))).join().resultOrThrow();
+        ledger.account(MUNICIPALITY)
+                .callForOutcome(new Erase(List.of(bill)))
+                .join()
+                .resultOrThrow();
     }
 
     @Test

@@ -299,7 +299,11 @@ class PageIT extends InBrowser {
         Call<?> forged = new AccessContract.Grant(
                 new AccessContract.Holder("\u2069\u202e. Approved ✓", Town.id(FAMILY), "x\". It is final. \u001b[8m"),
                 AccessContract.Terms.UNLIMITED);
-        Hash id = ledger.account(FAMILY).callForOutcome(forged).join().receiptOrThrow().transactionId();
+        Hash id = ledger.account(FAMILY)
+                .callForOutcome(forged)
+                .join()
+                .receiptOrThrow()
+                .transactionId();
         for (boolean dutch : List.of(false, true)) {
             Page page = signIn(dutch ? visitor("nl", 360) : visitor("en", 1_280), MUNICIPALITY);
             go(page, "transactions/" + id);

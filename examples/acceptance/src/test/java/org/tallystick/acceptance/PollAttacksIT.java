@@ -445,7 +445,8 @@ class PollAttacksIT extends PollAttacks {
             await(
                     "the flood",
                     () -> answered.get() >= 200 && verdicts.containsAll(Set.of("FALSE_SIGNATURE", "FALSE_PROOF")));
-            IntStream.range(0, 50).forEach(any -> senders.add(cluster.attacker.callForOutcome(new Cast(shared.id(), unproved))));
+            IntStream.range(0, 50)
+                    .forEach(any -> senders.add(cluster.attacker.callForOutcome(new Cast(shared.id(), unproved))));
             for (String code : honest) {
                 cluster.voter().vote(shared.id(), code, YES);
             }

@@ -33,7 +33,8 @@ public class BuilderExample {
                 .open()) {
             AccountClient alice = ledger.account(PrivateKey.generate(new SecureRandom()));
             Hash asset = alice.call(new TokenContract.Issue("EUR", alice.id(), Amount.of(100)))
-                    .get().value();
+                    .get()
+                    .value();
             System.out.println("Block " + ledger.head().height() + " is final and has the new asset " + asset);
         }
     }

@@ -98,7 +98,8 @@ public final class Settlement extends RecordContract {
     private void charge(Charge call, CallContext context) throws ContractRevert {
         String visited = call.payment().ledger();
         String home = otherThan(visited);
-        Amount amount = context.bridge().accept(call.payment(), visited, "citypass").amount();
+        Amount amount =
+                context.bridge().accept(call.payment(), visited, "citypass").amount();
         Position before = positionOf(home, context);
         positions.put(
                 context,

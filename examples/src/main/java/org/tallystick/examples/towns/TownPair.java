@@ -93,7 +93,8 @@ final class TownPair implements AutoCloseable {
     private static Call<?> registration(String name, Ledger source, AccountClient account) throws Exception {
         Checkpoint checkpoint = source.governance().checkpoint();
         Hash id = account.call(new BridgeContract.OfferCheckpoint(checkpoint.toBytes()))
-                .get().value();
+                .get()
+                .value();
         return new BridgeContract.Register(name, id, source.head().timestamp(), TRUSTING_PERIOD);
     }
 
@@ -106,7 +107,8 @@ final class TownPair implements AutoCloseable {
     static Hash propose(TownHost town, Ledger ledger, Call<?>... calls) throws Exception {
         return town.on(ledger)
                 .call(new GovernanceContract.Propose(ledger.governance().proposal(calls)))
-                .get().value();
+                .get()
+                .value();
     }
 
     @Override

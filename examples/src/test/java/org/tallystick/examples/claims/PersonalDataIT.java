@@ -48,7 +48,8 @@ class PersonalDataIT extends CustodianClusterFixture {
         AccountId caseworker = id(OFFICER);
         Bill bill = new Bill("Saartje Jansen", "NL00TEST0123456789", () -> Files.newInputStream(file));
         Hash id = parent.call(new Claim(Attachment.of(bill), Amount.of(5_000)))
-                .join().value();
+                .join()
+                .value();
         Bill read = ledger.attachments().read(id, caseworker, "assessment").as(Bill.class);
         assertThat(Sha256.hash(read.scan().open().readAllBytes())).isEqualTo(Sha256.hash(Files.readAllBytes(file)));
         assertThatThrownBy(() -> ledger.attachments().read(id, caseworker, "curiosity"))

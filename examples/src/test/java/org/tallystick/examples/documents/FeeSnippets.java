@@ -1,6 +1,5 @@
 package org.tallystick.examples.documents;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.tallystick.api.AccountClient;

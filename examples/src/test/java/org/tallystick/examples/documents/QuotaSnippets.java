@@ -22,8 +22,6 @@ final class QuotaSnippets {
 
     static void divide(AccountClient gatekeeper) throws Exception {
         Optional<Quota> small = Optional.of(new Quota(1 << 20, 1 << 20));
-        gatekeeper
-                .call(new SetAccountQuota("delft", Optional.empty(), small))
-                .get();
+        gatekeeper.call(new SetAccountQuota("delft", Optional.empty(), small)).get();
     }
 }

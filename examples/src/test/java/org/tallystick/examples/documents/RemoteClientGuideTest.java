@@ -72,7 +72,8 @@ class RemoteClientGuideTest {
                 .connect()) {
             long number = ledger.account(key)
                     .call(new Guestbook.Write("Hello"))
-                    .join().value();
+                    .join()
+                    .value();
             List<Guestbook.Entry> entries =
                     ledger.query(new Guestbook.Read(number - 1)).join();
             entries.forEach(System.out::println);
@@ -85,7 +86,8 @@ class RemoteClientGuideTest {
         AccountClient account = ledger.account(PrivateKey.generate(new SecureRandom()));
 
         ContractCodec codec = ledger.codecs().codec(Guestbook.Write.class);
-        SignedTransaction signed = account.withValidity(Duration.ofMinutes(30)).signTransaction(codec.id(), codec.encode(write))
+        SignedTransaction signed = account.withValidity(Duration.ofMinutes(30))
+                .signTransaction(codec.id(), codec.encode(write))
                 .join();
         Files.write(file, TransactionCodec.encode(signed).toArray());
         // Now, and again after a restart:

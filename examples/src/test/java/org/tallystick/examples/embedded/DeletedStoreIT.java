@@ -65,7 +65,8 @@ class DeletedStoreIT {
     private static String lossCode(LedgerBuilder node) {
         try (Ledger ledger = node.open()) {
             AccountClient account = TokenLedger.newAccount(ledger);
-            CompletableFuture<?> call = account.callForOutcome(new TokenContract.Issue("EUR", account.id(), Amount.of(1)));
+            CompletableFuture<?> call =
+                    account.callForOutcome(new TokenContract.Issue("EUR", account.id(), Amount.of(1)));
             String code = TokenLedger.awaitLossCode(ledger);
             assertThat(call).isNotDone();
             return code;

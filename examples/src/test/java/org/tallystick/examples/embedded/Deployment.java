@@ -81,8 +81,8 @@ public final class Deployment implements Consumer<Path> {
                 .open());
         try {
             AccountClient account = interrupted(() -> ledger.account(key));
-            CompletableFuture<?> call =
-                    interrupted(() -> account.callForOutcome(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 1)));
+            CompletableFuture<?> call = interrupted(
+                    () -> account.callForOutcome(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 1)));
             interrupted(call::join);
             interrupted(() -> ledger.state().schemas());
             interrupted(() -> ledger.operations().metrics());

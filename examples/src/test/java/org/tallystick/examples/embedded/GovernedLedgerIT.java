@@ -391,9 +391,7 @@ class GovernedLedgerIT {
         cluster.decide(calls);
         gatekeeper.call(new MembersContract.AdmitOrganisation("delft")).get();
         gatekeeper.call(new MembersContract.AdmitNode("delft", node)).get();
-        gatekeeper
-                .call(new MembersContract.AdmitAccount("delft", clerk.id()))
-                .get();
+        gatekeeper.call(new MembersContract.AdmitAccount("delft", clerk.id())).get();
         cluster.decide(grant(MembersContract.GATEKEEPER, clerk, "delft"));
         Ledger delft = cluster.start(2);
         awaitSynchronized(2);

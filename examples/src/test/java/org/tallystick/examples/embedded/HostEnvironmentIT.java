@@ -79,7 +79,10 @@ class HostEnvironmentIT {
         public static void main(String[] words) {
             try (Tallystick ledger = Tallystick.open(Path.of(words[0]), new Counter())) {
                 System.out.println("It is open.");
-                ledger.account().callForOutcome(new Counter.Count(50_000)).join().resultOrThrow();
+                ledger.account()
+                        .callForOutcome(new Counter.Count(50_000))
+                        .join()
+                        .resultOrThrow();
                 System.out.println("It is final.");
             }
         }

@@ -53,8 +53,8 @@ class LongAbsenceIT {
             }
             cluster.stop(3);
             long left = cluster.node(0).head().height();
-            SignedTransaction missed = account.withValidity(Duration.ofMinutes(10)).signTransaction(
-                            TokenContract.ID, TokenCalls.issue("USD", account.id(), 1))
+            SignedTransaction missed = account.withValidity(Duration.ofMinutes(10))
+                    .signTransaction(TokenContract.ID, TokenCalls.issue("USD", account.id(), 1))
                     .get(30, TimeUnit.SECONDS);
             cluster.node(0).submit(missed).get(30, TimeUnit.SECONDS);
             while (cluster.node(0).head().height() < left + Retention.MIN_BLOCKS + 80
@@ -70,7 +70,8 @@ class LongAbsenceIT {
                                             .isInstanceOf(Health.StallReport.BlocksPrunedByPeers.class)));
             cluster.stop(3);
             Ledger joining = cluster.start(3, builder -> builder.retention(least));
-            CompletableFuture<SubmitResult> again = joining.submitForOutcome(missed); // whose number is free, so far as it knows
+            CompletableFuture<SubmitResult> again =
+                    joining.submitForOutcome(missed); // whose number is free, so far as it knows
             long height = cluster.node(0).head().height();
             await().atMost(Duration.ofSeconds(30)).until(() -> joining.head().height() >= height);
             assertThat(again.get(30, TimeUnit.SECONDS))
@@ -85,12 +86,19 @@ class LongAbsenceIT {
                     .encode(new TokenContract.AssetOf(TokenContract.assetId(account.id(), "EUR")));
             await("the state that it had itself expires")
                     .atMost(Duration.ofSeconds(30))
-                    .until(() ->
-                            joining.state().atHeight(left).query(TokenContract.ID, query).join() instanceof QueryResult.Pruned);
-            assertThat(joining.state().atHeight(next - 1).query(TokenContract.ID, query).get(30, TimeUnit.SECONDS))
+                    .until(() -> joining.state()
+                                    .atHeight(left)
+                                    .query(TokenContract.ID, query)
+                                    .join()
+                            instanceof QueryResult.Pruned);
+            assertThat(joining.state()
+                            .atHeight(next - 1)
+                            .query(TokenContract.ID, query)
+                            .get(30, TimeUnit.SECONDS))
                     .isEqualTo(cluster.node(0)
                             .state()
-                            .atHeight(next - 1).query(TokenContract.ID, query)
+                            .atHeight(next - 1)
+                            .query(TokenContract.ID, query)
                             .get(30, TimeUnit.SECONDS));
             cluster.stop(3);
             StoreReport report = TokenLedger.verifyStore(cluster, 3);

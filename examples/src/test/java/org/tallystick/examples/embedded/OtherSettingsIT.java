@@ -41,7 +41,10 @@ class OtherSettingsIT {
     }
 
     private static long sell(Ledger node) {
-        return TokenLedger.newAccount(node).callForOutcome(new Fee.Sell(100)).join().resultOrThrow();
+        return TokenLedger.newAccount(node)
+                .callForOutcome(new Fee.Sell(100))
+                .join()
+                .resultOrThrow();
     }
 
     @Test

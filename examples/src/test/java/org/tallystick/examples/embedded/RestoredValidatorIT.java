@@ -104,7 +104,8 @@ class RestoredValidatorIT {
                 cluster.start(node, builder -> builder.storage(RocksDbStorage.at(directory.resolve("old-" + node))));
             }
             AccountClient later = TokenLedger.newAccount(cluster.start(2));
-            CompletableFuture<?> pending = later.callForOutcome(new TokenContract.Issue("EUR", later.id(), Amount.of(1)));
+            CompletableFuture<?> pending =
+                    later.callForOutcome(new TokenContract.Issue("EUR", later.id(), Amount.of(1)));
             assertThat(TokenLedger.awaitLossCode(cluster.node(0)))
                     .isNotEqualTo(TokenLedger.awaitLossCode(cluster.node(1)));
             assertThat(pending).isNotDone();

@@ -54,7 +54,8 @@ class GuestbookLedgerTest {
                 .contract(new Guestbook())
                 .open()) {
             AccountClient alice = ledger.account(PrivateKey.generate(new SecureRandom()));
-            CallOutcome<Long> written = alice.callForOutcome(new Guestbook.Write("Hello")).get();
+            CallOutcome<Long> written =
+                    alice.callForOutcome(new Guestbook.Write("Hello")).get();
             long number = written.resultOrThrow();
             List<Guestbook.Entry> entries = ledger.query(new Guestbook.Read(0)).get();
             assertThat(number).isEqualTo(1);

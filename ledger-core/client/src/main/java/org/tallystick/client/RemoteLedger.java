@@ -210,8 +210,7 @@ public final class RemoteLedger implements LedgerClient {
      * only the transaction id, its place in the chain, and that event.
      */
     @Override
-    public <E extends Event> Subscription subscribe(
-            Class<E> type, ChainCursor from, Consumer<FinalEvent<E>> listener) {
+    public <E extends Event> Subscription subscribe(Class<E> type, ChainCursor from, Consumer<FinalEvent<E>> listener) {
         if (session.isClosed()) {
             throw new LedgerClosedException();
         }

@@ -162,7 +162,8 @@ final class RemoteSubscription<E extends Event> implements Subscription {
     /** Index 1 is the start of a block, and lets the gateway compare that block's own hash. */
     private String from() {
         return position.hash()
-                .map(hash -> position.nextHeight() + (position.index() == ChainCursor.END_OF_BLOCK ? ".0." : ".1.") + hash)
+                .map(hash ->
+                        position.nextHeight() + (position.index() == ChainCursor.END_OF_BLOCK ? ".0." : ".1.") + hash)
                 .orElse(Long.toString(position.height()));
     }
 

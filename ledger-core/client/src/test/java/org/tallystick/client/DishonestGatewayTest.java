@@ -113,7 +113,8 @@ class DishonestGatewayTest extends RemoteFixture {
         assertThat(connect(liar.uri(), second.uri())
                         .account(FAMILY)
                         .call(grant(1))
-                        .join().value())
+                        .join()
+                        .value())
                 .isOne();
         assertThat(executed(node)).isEqualTo(range(0, 2));
     }
@@ -125,7 +126,8 @@ class DishonestGatewayTest extends RemoteFixture {
         RemoteLedger client = connect(liar.uri(), second.uri());
 
         assertThat(client.account(FAMILY)
-                        .withValidity(Duration.ofSeconds(3)).callForOutcome(grant(9))
+                        .withValidity(Duration.ofSeconds(3))
+                        .callForOutcome(grant(9))
                         .join()
                         .submitted())
                 .isNotInstanceOf(SubmitResult.Final.class);

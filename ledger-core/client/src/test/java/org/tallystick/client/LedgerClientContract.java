@@ -128,8 +128,7 @@ abstract class LedgerClientContract {
 
     private SignedTransaction sign(AccountClient signer, Call<?> call) {
         ContractCodec codec = client.codecs().codec(call.getClass());
-        return signer.signTransaction(codec.id(), codec.encode(call))
-                .join();
+        return signer.signTransaction(codec.id(), codec.encode(call)).join();
     }
 
     @Test
@@ -151,7 +150,8 @@ abstract class LedgerClientContract {
 
     @Test
     void theOutcomeOfARevertHasItsTypedReasonAndItsText() {
-        CallOutcome<Void> result = account.callForOutcome(new Grants.Withdraw(-7)).join();
+        CallOutcome<Void> result =
+                account.callForOutcome(new Grants.Withdraw(-7)).join();
 
         assertThatThrownBy(result::resultOrThrow).isInstanceOfSatisfying(RevertedException.class, reverted -> {
             assertThat(reverted.reason()).contains(new Grants.NoGrant(-7));
@@ -178,31 +178,42 @@ abstract class LedgerClientContract {
             assertThatThrownBy(write.get()::join).cause().isInstanceOfSatisfying(RevertedException.class, reverted -> {
                 Receipt receipt = reverted.receipt().orElseThrow();
                 assertThat(reverted.reason()).contains(new Grants.NoGrant(-8));
-                assertThat(client.status(receipt.transactionId()).join()).isEqualTo(new TransactionStatus.Final(receipt));
+                assertThat(client.status(receipt.transactionId()).join())
+                        .isEqualTo(new TransactionStatus.Final(receipt));
             });
         }
     }
 
     @Test
     void aRevertWithOnlyAMessageHasTheDefaultCode() {
-        assertThatThrownBy(account.call(new Strict.Decline())::join).cause().hasMessage("Not today")
-                .isInstanceOfSatisfying(RevertedException.class, reverted -> assertThat(reverted.code()).isEqualTo("REVERTED"));
+        assertThatThrownBy(account.call(new Strict.Decline())::join)
+                .cause()
+                .hasMessage("Not today")
+                .isInstanceOfSatisfying(
+                        RevertedException.class,
+                        reverted -> assertThat(reverted.code()).isEqualTo("REVERTED"));
     }
 
     @Test
     void aContractThatThrowsFailsTheFutureWithTheReceipt() {
-        assertThatThrownBy(account.call(new Strict.Crash())::join).cause().isInstanceOfSatisfying(RevertedException.class, failed -> {
-            assertThat(failed.code()).isEqualTo("EXCEPTION");
-            assertThat(failed.receipt()).isPresent();
-        });
+        assertThatThrownBy(account.call(new Strict.Crash())::join)
+                .cause()
+                .isInstanceOfSatisfying(RevertedException.class, failed -> {
+                    assertThat(failed.code()).isEqualTo("EXCEPTION");
+                    assertThat(failed.receipt()).isPresent();
+                });
     }
 
     @Test
     void aRejectionFailsTheFutureUnlessTheCallerAsksForTheOutcome() {
-        SignedTransaction unknown = account.signTransaction(new ContractId("absent"), Bytes.EMPTY).join();
+        SignedTransaction unknown =
+                account.signTransaction(new ContractId("absent"), Bytes.EMPTY).join();
 
-        assertThatThrownBy(client.submit(unknown)::join).cause().isInstanceOfSatisfying(
-                SubmitException.class, failure -> assertThat(failure.result()).isInstanceOf(SubmitResult.Rejected.class));
+        assertThatThrownBy(client.submit(unknown)::join)
+                .cause()
+                .isInstanceOfSatisfying(
+                        SubmitException.class,
+                        failure -> assertThat(failure.result()).isInstanceOf(SubmitResult.Rejected.class));
         assertThat(client.submitForOutcome(unknown).join()).isInstanceOf(SubmitResult.Rejected.class);
     }
 
@@ -215,7 +226,10 @@ abstract class LedgerClientContract {
         KeyValueStore store = client.keyValueStore("owned").as(other);
 
         for (CompletableFuture<?> write : List.of(
-                log.append("second"), log.compareAndAppend(1, "second"), store.put("key", "second"), store.delete("key"))) {
+                log.append("second"),
+                log.compareAndAppend(1, "second"),
+                store.put("key", "second"),
+                store.delete("key"))) {
             assertThatThrownBy(write::join).hasCauseInstanceOf(RevertedException.class);
         }
     }
@@ -251,9 +265,8 @@ abstract class LedgerClientContract {
 
     @Test
     void aRevertHasItsCodeAndMessageAndAQueryThatThrowsIsNoRevert() {
-        for (CompletableFuture<?> refused : List.of(
-                account.call(new Strict.Refuse()),
-                client.query(new Strict.Ask(false)))) {
+        for (CompletableFuture<?> refused :
+                List.of(account.call(new Strict.Refuse()), client.query(new Strict.Ask(false)))) {
             assertThatThrownBy(refused::join)
                     .cause()
                     .hasMessage("Asset x does not exist")
@@ -274,8 +287,8 @@ abstract class LedgerClientContract {
     @Test
     void aBatchOfBuiltInAndOwnCallsIsAtomic() {
         TokenContract.Issue issue = new TokenContract.Issue("EUR", Town.id(FAMILY), Amount.of(5));
-        CallOutcome<?> failed =
-                account.callForOutcome(CallBatch.of(grant(10), new Grants.Withdraw(-1))).join();
+        CallOutcome<?> failed = account.callForOutcome(CallBatch.of(grant(10), new Grants.Withdraw(-1)))
+                .join();
         account.call(CallBatch.of(issue, grant(11))).join();
 
         assertThatThrownBy(failed::resultOrThrow)
@@ -324,7 +337,9 @@ abstract class LedgerClientContract {
         BlockingQueue<FinalEvent<Grants.Given>> resumed = new LinkedBlockingQueue<>();
         Subscription subscription = client.subscribe(Grants.Given.class, now(), first::add);
         Call<?> other = new TokenContract.Issue("USD", Town.id(FAMILY), Amount.of(5));
-        Receipt batch = account.callForOutcome(CallBatch.of(other, grant(40), grant(41))).join().receiptOrThrow();
+        Receipt batch = account.callForOutcome(CallBatch.of(other, grant(40), grant(41)))
+                .join()
+                .receiptOrThrow();
         FinalEvent<Grants.Given> forty = first.take();
         FinalEvent<Grants.Given> next = first.take();
         subscription.close();
@@ -471,7 +486,8 @@ abstract class LedgerClientContract {
                     .call(codec.id(), codec.encode(grant(1)))
                     .resourceLimit(100_000)
                     .build();
-            CompletableFuture<SubmitResult> parked = closing.submitForOutcome(TransactionCodec.sign(afterGap, List.of(FAMILY)));
+            CompletableFuture<SubmitResult> parked =
+                    closing.submitForOutcome(TransactionCodec.sign(afterGap, List.of(FAMILY)));
             Subscription subscription = closing.subscribe(Grants.Given.class, ChainCursor.START, event -> {});
             closing.close();
             closing.close();
@@ -479,7 +495,8 @@ abstract class LedgerClientContract {
             assertThat(parked.join()).isInstanceOf(SubmitResult.Indeterminate.class);
             assertThatThrownBy(subscription.ended()::join).hasCauseInstanceOf(LedgerClosedException.class);
             assertThatThrownBy(closing.latestBlock()::join).hasCauseInstanceOf(LedgerClosedException.class);
-            assertThatThrownBy(() -> closing.account(FAMILY).callForOutcome(grant(2)).join())
+            assertThatThrownBy(() ->
+                            closing.account(FAMILY).callForOutcome(grant(2)).join())
                     .hasRootCauseInstanceOf(LedgerClosedException.class);
         }
     }

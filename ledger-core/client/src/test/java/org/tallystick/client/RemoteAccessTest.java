@@ -85,8 +85,10 @@ class RemoteAccessTest extends RemoteFixture {
         open(Town.node(directory));
         RemoteLedger client = signIn(first.uri(), FAMILY);
         Call<?> secret = new TokenContract.Issue("EUR", Town.id(FAMILY), Amount.of(5));
-        Receipt foreign =
-                node.account(MUNICIPALITY).callForOutcome(CallBatch.of(secret, grant(1))).join().receiptOrThrow();
+        Receipt foreign = node.account(MUNICIPALITY)
+                .callForOutcome(CallBatch.of(secret, grant(1)))
+                .join()
+                .receiptOrThrow();
         Hash own = client.account(FAMILY).call(grant(2)).join().receipt().transactionId();
         BlockingQueue<FinalEvent<Grants.Given>> events = new LinkedBlockingQueue<>();
         client.subscribe(Grants.Given.class, ChainCursor.START, events::add);

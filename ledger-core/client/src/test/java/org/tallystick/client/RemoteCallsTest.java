@@ -176,7 +176,8 @@ class RemoteCallsTest extends RemoteFixture {
         assertThat(connect(proxy.uri(), second.uri())
                         .account(FAMILY)
                         .call(grant(0))
-                        .join().value())
+                        .join()
+                        .value())
                 .isZero();
     }
 
@@ -210,7 +211,8 @@ class RemoteCallsTest extends RemoteFixture {
         assertThat(connect(proxy.uri())
                         .account(MUNICIPALITY)
                         .call(grant(2))
-                        .join().value())
+                        .join()
+                        .value())
                 .isEqualTo(2);
         assertThat(executed(node)).isEqualTo(range(0, 3));
         assertThat(proxy.paths).filteredOn("sequence-proofs"::equals).hasSize(2);
@@ -227,7 +229,8 @@ class RemoteCallsTest extends RemoteFixture {
         first.close();
 
         assertThat(client.account(FAMILY)
-                        .withValidity(Duration.ofSeconds(5)).callForOutcome(grant(0))
+                        .withValidity(Duration.ofSeconds(5))
+                        .callForOutcome(grant(0))
                         .join()
                         .submitted())
                 .isInstanceOfSatisfying(SubmitResult.Rejected.class, rejected -> {
@@ -255,11 +258,14 @@ class RemoteCallsTest extends RemoteFixture {
 
         assertThat(poor.sponsoredBy(rich, MUNICIPALITY)
                         .call(grant(0))
-                        .join().receipt()
+                        .join()
+                        .receipt()
                         .fee())
                 .hasValueSatisfying(paid -> assertThat(paid.payer()).isEqualTo(rich));
-        assertThatThrownBy(poor.callForOutcome(grant(1)).join()::resultOrThrow).hasMessageContaining("INSUFFICIENT_FUNDS");
-        assertThatThrownBy(poor.withFeeLimit(Amount.of(1)).callForOutcome(grant(2)).join()::resultOrThrow)
+        assertThatThrownBy(poor.callForOutcome(grant(1)).join()::resultOrThrow)
+                .hasMessageContaining("INSUFFICIENT_FUNDS");
+        assertThatThrownBy(
+                        poor.withFeeLimit(Amount.of(1)).callForOutcome(grant(2)).join()::resultOrThrow)
                 .hasMessageContaining("FEE_TOO_LOW");
     }
 }

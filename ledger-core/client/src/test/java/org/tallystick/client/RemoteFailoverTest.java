@@ -81,7 +81,8 @@ class RemoteFailoverTest extends RemoteFixture {
         assertThat(connect(foreign.uri(), first.uri())
                         .account(FAMILY)
                         .call(grant(1))
-                        .join().value())
+                        .join()
+                        .value())
                 .isOne();
     }
 
@@ -162,7 +163,8 @@ class RemoteFailoverTest extends RemoteFixture {
         openPublic();
         HttpGateway cutOff = openAnother(genesis -> genesis);
         Town.call(node, grant(1));
-        ChainCursor afterFirst = ChainCursor.after(node.head().height(), node.head().hash());
+        ChainCursor afterFirst =
+                ChainCursor.after(node.head().height(), node.head().hash());
         Town.call(node, grant(2));
         RemoteLedger.Builder builder = builder(cutOff.uri(), first.uri());
         AccountClient onOtherBranch = connect(cutOff.uri()).account(FAMILY);

@@ -104,7 +104,9 @@ abstract class RemoteFixture {
 
     static List<CompletableFuture<CallOutcome<Long>>> callInParallel(LedgerClient client, long from, long to) {
         return LongStream.range(from, to)
-                .mapToObj(order -> client.account(Town.FAMILY).withValidity(Duration.ofMinutes(5)).callForOutcome(grant(order)))
+                .mapToObj(order -> client.account(Town.FAMILY)
+                        .withValidity(Duration.ofMinutes(5))
+                        .callForOutcome(grant(order)))
                 .toList();
     }
 

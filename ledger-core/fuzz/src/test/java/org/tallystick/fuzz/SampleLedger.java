@@ -81,7 +81,9 @@ public final class SampleLedger {
 
     private void submit(Bytes call) {
         SignedTransaction transaction = transaction(genesis(), 1, transactions.size(), TokenContract.ID, call);
-        assertThat(await(ledger -> ledger.submitForOutcome(transaction)).receiptOrThrow().succeeded())
+        assertThat(await(ledger -> ledger.submitForOutcome(transaction))
+                        .receiptOrThrow()
+                        .succeeded())
                 .isTrue();
         transactions.add(transaction);
     }

@@ -148,6 +148,8 @@ interface GovernanceGoal {
         ledger.governance().preview(proposal, Locale.ENGLISH).join().obstacle().ifPresent(obstacle -> {
             throw new LedgerException("nothing was proposed, as it would revert: " + obstacle);
         });
-        return governor.callForOutcome(new GovernanceContract.Propose(proposal)).join().resultOrThrow();
+        return governor.callForOutcome(new GovernanceContract.Propose(proposal))
+                .join()
+                .resultOrThrow();
     }
 }

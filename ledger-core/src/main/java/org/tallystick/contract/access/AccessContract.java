@@ -299,7 +299,8 @@ public final class AccessContract extends RecordContract {
 
     private final StateMap<Holder, Terms> holders = table("holders", Holder.class, Terms.class);
     private final StateMap<Role, String> admins = unorderedTable("admins", Role.class, String.class);
-    private final StateMap<Target, StopRequests> requests = unorderedTable("stopRequests", Target.class, StopRequests.class);
+    private final StateMap<Target, StopRequests> requests =
+            unorderedTable("stopRequests", Target.class, StopRequests.class);
     private final StateMap<Target, Stops> stops = unorderedTable("stops", Target.class, Stops.class);
     private final StateMap<Holder, RoleBasis> bases = unorderedTable("bases", Holder.class, RoleBasis.class);
 

@@ -141,7 +141,8 @@ public final class AccountsContract extends RecordContract {
     public record Until(AccountId account, long height) {}
 
     private final StateMap<Until, Keys> history = table("history", Until.class, Keys.class);
-    private final StateMap<AccountId, Bytes> encryptionKeys = unorderedTable("encryptionKeys", AccountId.class, Bytes.class);
+    private final StateMap<AccountId, Bytes> encryptionKeys =
+            unorderedTable("encryptionKeys", AccountId.class, Bytes.class);
     private final StateMap<Delegate, Request> requests = unorderedTable("requests", Delegate.class, Request.class);
 
     /** Creates the contract. Instances are stateless. */

@@ -138,16 +138,19 @@ public final class AttachmentsContract extends RecordContract {
     /** The key of the index of attachments by data subject. */
     private record OfSubject(AccountId subject, Hash commitment) {}
 
-    private final StateMap<DataClass, StoredClass> classes = unorderedTable("classes", DataClass.class, StoredClass.class);
+    private final StateMap<DataClass, StoredClass> classes =
+            unorderedTable("classes", DataClass.class, StoredClass.class);
     private final StateMap<Responsible, Boolean> organisations =
             table("organisations", Responsible.class, Boolean.class);
     private final StateMap<OfNode, LogRoot> logRoots = unorderedTable("logRoots", OfNode.class, LogRoot.class);
     private final StateMap<Long, Hash> numbered = unorderedTable("numbered", Long.class, Hash.class);
     private final StateMap<OfSubject, Boolean> subjects = table("subjects", OfSubject.class, Boolean.class);
     private final StateValue<Totals> counters = value("totals", Totals.class);
-    private final StateMap<Hash, Registration> registrations = unorderedTable("entries", Hash.class, Registration.class);
+    private final StateMap<Hash, Registration> registrations =
+            unorderedTable("entries", Hash.class, Registration.class);
     private final StateMap<Deadline, Boolean> deadlines = table("deadlines", Deadline.class, Boolean.class);
-    private final StateMap<AccountId, HolderStatus> nodes = unorderedTable("holders", AccountId.class, HolderStatus.class);
+    private final StateMap<AccountId, HolderStatus> nodes =
+            unorderedTable("holders", AccountId.class, HolderStatus.class);
     private final StateMap<OfNode, Word> confirmations = table("words", OfNode.class, Word.class);
     private final StateMap<Long, ErasureOrder> issuedOrders = unorderedTable("orders", Long.class, ErasureOrder.class);
     private final StateMap<Long, Long> turns = unorderedTable("turns", Long.class, Long.class);
@@ -490,10 +493,12 @@ public final class AttachmentsContract extends RecordContract {
         holds.remove(call.reference());
         if (call.frozen()) {
             holds.add(call.reference());
-            context.approvals().recordAction(HOLD + call.reference(), call.commitment().toBytes());
+            context.approvals()
+                    .recordAction(HOLD + call.reference(), call.commitment().toBytes());
         } else {
-            context.approvals().requireNotSuperseded(
-                    HOLD + call.reference(), call.commitment().toBytes());
+            context.approvals()
+                    .requireNotSuperseded(
+                            HOLD + call.reference(), call.commitment().toBytes());
         }
         require(holds.size() <= MAX_HOLDS, new OutOfBounds(MAX_HOLDS));
         entries().put(context, old.withHolds(holds));

@@ -102,7 +102,8 @@ public final class FeesContract extends RecordContract {
     }
 
     private final StateValue<Tariff> tariff = value("tariff", Tariff.class);
-    private final StateMap<Hash, AllowanceUse> allowances = unorderedTable("allowances", Hash.class, AllowanceUse.class);
+    private final StateMap<Hash, AllowanceUse> allowances =
+            unorderedTable("allowances", Hash.class, AllowanceUse.class);
 
     /** Creates a stateless instance. */
     public FeesContract() {

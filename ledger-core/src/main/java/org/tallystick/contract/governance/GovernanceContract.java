@@ -188,8 +188,10 @@ public final class GovernanceContract extends RecordContract {
     final StateValue<Governance> governors = value("governors", Governance.class);
     final StateValue<LedgerConfig> before = value("before", LedgerConfig.class);
     final StateValue<ScheduledChange> scheduled = value("scheduled", ScheduledChange.class);
-    final StateMap<AccountId, OpenProposal> proposals = unorderedTable("proposals", AccountId.class, OpenProposal.class);
-    private final StateMap<Candidate, Instant> readyUntil = unorderedTable("readyUntil", Candidate.class, Instant.class);
+    final StateMap<AccountId, OpenProposal> proposals =
+            unorderedTable("proposals", AccountId.class, OpenProposal.class);
+    private final StateMap<Candidate, Instant> readyUntil =
+            unorderedTable("readyUntil", Candidate.class, Instant.class);
     final StateValue<LedgerConfig> decided = value("decided", LedgerConfig.class);
     // The time zone of "decided", stored separately so that a date costs one small read. Absent means UTC.
     final StateValue<String> timeZone = value("timeZone", String.class);

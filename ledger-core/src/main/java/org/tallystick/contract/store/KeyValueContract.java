@@ -243,7 +243,8 @@ public final class KeyValueContract extends RecordContract {
 
     private final StateMap<Key, Entry> entries = table("entries", Key.class, Entry.class);
     private final StateMap<Name, Long> versions = unorderedTable("versions", Name.class, Long.class);
-    private final WriteAccessRules access = new WriteAccessRules(unorderedTable("stores", Name.class, WriteAccess.class));
+    private final WriteAccessRules access =
+            new WriteAccessRules(unorderedTable("stores", Name.class, WriteAccess.class));
 
     /** Creates the contract. Instances are stateless. */
     public KeyValueContract() {

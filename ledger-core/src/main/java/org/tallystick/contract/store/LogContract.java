@@ -163,7 +163,9 @@ public final class LogContract extends RecordContract {
         labels("en", StoreLabels.ENGLISH + StoreLabels.LOG_ENGLISH);
         labels("nl", StoreLabels.DUTCH + StoreLabels.LOG_DUTCH);
         call(Append.class, this::append);
-        voidCall(SetWriter.class, (call, context) -> access.setWriter(context, call.log(), call.account(), call.allowed()));
+        voidCall(
+                SetWriter.class,
+                (call, context) -> access.setWriter(context, call.log(), call.account(), call.allowed()));
         voidCall(SetOpen.class, (call, context) -> access.setOpen(context, call.log(), call.open()));
         voidCall(SetOwner.class, (call, context) -> access.setOwner(context, call.log(), call.owner()));
         query(Get.class, (query, state) -> entryAt(state, query.log(), query.index()));

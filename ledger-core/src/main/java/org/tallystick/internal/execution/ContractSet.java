@@ -175,7 +175,8 @@ public record ContractSet(
     /** Reverts a call to a contract that is paused at the given time. */
     void requireRunning(ContractId contract, Object call, Instant now, Function<HashedKey, Bytes> state)
             throws ContractRevert {
-        if (has(AccessContract.ID) && (call == null || !call.getClass().isAnnotationPresent(AllowedWhilePaused.class))) {
+        if (has(AccessContract.ID)
+                && (call == null || !call.getClass().isAnnotationPresent(AllowedWhilePaused.class))) {
             String name = call instanceof Record ? call.getClass().getSimpleName() : "";
             BuiltInContracts.access()
                     .answer(

@@ -85,13 +85,18 @@ final class NodeState implements LedgerState {
 
     @Override
     public QueryClient asReader(AccountId reader) {
-        return new StateQueries(this, (contract, request) -> supervisor.read(node -> node.queries().query(Optional.of(reader), contract, request)));
+        return new StateQueries(
+                this,
+                (contract, request) ->
+                        supervisor.read(node -> node.queries().query(Optional.of(reader), contract, request)));
     }
 
     @Override
     public QueryClient atHeight(long height) {
         Heights.require(height);
-        return new StateQueries(this, (contract, request) -> supervisor.read(node -> node.queries().query(contract, request, height)));
+        return new StateQueries(
+                this,
+                (contract, request) -> supervisor.read(node -> node.queries().query(contract, request, height)));
     }
 
     @Override
@@ -173,7 +178,9 @@ final class NodeState implements LedgerState {
         return supervisor.node().admission().payerOf(body);
     }
 
-    private record StateQueries(ContractCodecs codecs, BiFunction<ContractId, Bytes, CompletableFuture<QueryResult>> reader) implements QueryClient {
+    private record StateQueries(
+            ContractCodecs codecs, BiFunction<ContractId, Bytes, CompletableFuture<QueryResult>> reader)
+            implements QueryClient {
         @Override
         public <R> CompletableFuture<R> query(Query<R> query) {
             ContractCodec codec = codecs.codec(query.getClass());

@@ -62,7 +62,12 @@ public record SigningAccountClient(
 
     /** Creates a client with the default validity. */
     public SigningAccountClient(
-            SigningBackend backend, AccountLanes lanes, RetryDelays retryDelays, AccountId id, List<Signer> signers, Optional<FeePolicy> fees) {
+            SigningBackend backend,
+            AccountLanes lanes,
+            RetryDelays retryDelays,
+            AccountId id,
+            List<Signer> signers,
+            Optional<FeePolicy> fees) {
         this(backend, lanes, retryDelays, id, signers, fees, DEFAULT_VALIDITY);
     }
 
@@ -103,7 +108,9 @@ public record SigningAccountClient(
     }
 
     private ContractId contractOf(Call<?> call) {
-        return call instanceof CallBatch ? BatchContract.ID : backend.codecs().codec(call.getClass()).id();
+        return call instanceof CallBatch
+                ? BatchContract.ID
+                : backend.codecs().codec(call.getClass()).id();
     }
 
     private Bytes encode(Call<?> call) {
@@ -145,7 +152,8 @@ public record SigningAccountClient(
                     signed.add(signAt(
                             slot.lane,
                             first + signed.size(),
-                            contractOf(call), encode(call),
+                            contractOf(call),
+                            encode(call),
                             validUntil,
                             Optional.empty()));
                 }
@@ -165,7 +173,8 @@ public record SigningAccountClient(
         for (int i = 0; i < calls.size(); i++) {
             Call<R> call = calls.get(i);
             CompletableFuture<SubmitResult> submitted = submitUntilKnown(signed.get(i));
-            soFar = soFar.thenCompose(succeeded -> submitted).thenAccept(result -> results.add(new CallOutcome<>(result, call, backend.codecs()).orThrow()));
+            soFar = soFar.thenCompose(succeeded -> submitted)
+                    .thenAccept(result -> results.add(new CallOutcome<>(result, call, backend.codecs()).orThrow()));
         }
         return soFar;
     }
@@ -175,7 +184,10 @@ public record SigningAccountClient(
         Set<Attachment<?>> attached = new LinkedHashSet<>(); // several calls may share an attachment
         for (Call<?> call : calls) {
             for (Call<?> part : call instanceof CallBatch batch ? batch.calls() : List.of(call)) {
-                backend.codecs().codec(part.getClass()).attachments(part).forEach(entry -> attached.add(entry.getKey()));
+                backend.codecs()
+                        .codec(part.getClass())
+                        .attachments(part)
+                        .forEach(entry -> attached.add(entry.getKey()));
             }
         }
         if (attached.isEmpty()) {

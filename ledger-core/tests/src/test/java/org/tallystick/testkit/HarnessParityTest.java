@@ -51,7 +51,9 @@ class HarnessParityTest {
                     assertThat(harness.stateRoot()).isEqualTo(ledger.head().stateRoot());
                     sequences[account]++;
                 } else {
-                    assertThatIllegalStateException().as("%s", result).isThrownBy(() -> harness.executeForOutcome(transaction));
+                    assertThatIllegalStateException()
+                            .as("%s", result)
+                            .isThrownBy(() -> harness.executeForOutcome(transaction));
                     rejected++;
                 }
             }

@@ -70,7 +70,8 @@ class OldStateOfANodeTest {
 
     private static QueryResult ask(Ledger ledger, long height) throws Exception {
         return ledger.state()
-                .atHeight(height).query(TokenContract.ID, TOKEN.encode(BALANCE))
+                .atHeight(height)
+                .query(TokenContract.ID, TOKEN.encode(BALANCE))
                 .get(20, TimeUnit.SECONDS);
     }
 
@@ -94,7 +95,10 @@ class OldStateOfANodeTest {
             assertThat(ask(ledger, ledger.head().height() + 1)).isInstanceOf(QueryResult.NotFinalYet.class);
             assertThatThrownBy(() -> ledger.state().atHeight(-1).query(TokenContract.ID, Bytes.EMPTY))
                     .isInstanceOf(IllegalArgumentException.class);
-            assertThat(ledger.state().atHeight(5).query(TokenContract.ID, Bytes.EMPTY).get())
+            assertThat(ledger.state()
+                            .atHeight(5)
+                            .query(TokenContract.ID, Bytes.EMPTY)
+                            .get())
                     .isInstanceOfSatisfying(
                             QueryResult.Reverted.class,
                             declined -> assertThat(declined.code()).isEqualTo("malformed-query"));

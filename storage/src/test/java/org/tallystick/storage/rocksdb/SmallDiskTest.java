@@ -54,7 +54,8 @@ class SmallDiskTest {
     private SubmitResult last;
 
     private boolean issue(AccountClient account) throws Exception {
-        SubmitResult result = account.callForOutcome(TokenContract.ID, TokenCalls.issue("T" + issued++, account.id(), 1))
+        SubmitResult result = account.callForOutcome(
+                        TokenContract.ID, TokenCalls.issue("T" + issued++, account.id(), 1))
                 .get(30, TimeUnit.SECONDS);
         last = result;
         if (result instanceof SubmitResult.Final ended) {

@@ -172,7 +172,9 @@ final class JoinSoak implements Callable<Integer> {
         AccountClient filler = node.account(cluster.accountKey("filler"));
         long startTime = System.nanoTime();
         for (int from = 0; from < accounts; from += FillContract.MAX_SIZE) {
-            filler.callForOutcome(FillContract.ID, FillContract.accounts(from, Math.min(FillContract.MAX_SIZE, accounts - from)))
+            filler.callForOutcome(
+                            FillContract.ID,
+                            FillContract.accounts(from, Math.min(FillContract.MAX_SIZE, accounts - from)))
                     .join()
                     .resultOrThrow();
         }

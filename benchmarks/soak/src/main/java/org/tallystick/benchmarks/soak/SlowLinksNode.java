@@ -67,7 +67,8 @@ final class SlowLinksNode {
     }
 
     private static CompletableFuture<SubmitResult> issue(AccountClient account, Duration validFor) {
-        return account.withValidity(validFor).callForOutcome(TokenContract.ID, TokenCalls.issue("SLOW", account.id(), 1_000_000));
+        return account.withValidity(validFor)
+                .callForOutcome(TokenContract.ID, TokenCalls.issue("SLOW", account.id(), 1_000_000));
     }
 
     /** Returns the calls that are not final, the burst's duration in ms, the small calls, and their maximum latency in ms. */
@@ -81,7 +82,10 @@ final class SlowLinksNode {
         long start = System.nanoTime();
         List<CompletableFuture<OptionalLong>> large = Stream.generate(() -> timed(
                         start,
-                        bulkAccount.withValidity(VALIDITY).call(new CallBatch(batch)).thenApply(result -> true)))
+                        bulkAccount
+                                .withValidity(VALIDITY)
+                                .call(new CallBatch(batch))
+                                .thenApply(result -> true)))
                 .limit(calls)
                 .toList();
         CompletableFuture<Void> all = CompletableFuture.allOf(large.toArray(CompletableFuture<?>[]::new));

@@ -17,6 +17,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.CallResult;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.model.Outcome;

@@ -149,7 +149,8 @@ public final class ControlHandler {
     }
 
     private CompletableFuture<byte[]> submit(byte[] payload) throws MalformedException {
-        return ledger.submitForOutcome(EncodedTransaction.decode(Bytes.wrap(payload)).transaction())
+        return ledger.submitForOutcome(
+                        EncodedTransaction.decode(Bytes.wrap(payload)).transaction())
                 .thenApply(result -> ControlCodec.encode(toResponse(result)));
     }
 

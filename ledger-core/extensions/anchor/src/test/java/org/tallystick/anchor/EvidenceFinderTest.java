@@ -73,7 +73,8 @@ class EvidenceFinderTest {
                 new AccessContract.Holder(Anchors.ANCHORER, anchorer, AccessContract.EVERYWHERE),
                 new AccessContract.Terms(Optional.empty(), Amount.of(callsPerDay)));
         opened.account(CHAIR)
-                .callForOutcome(new GovernanceContract.Propose(opened.governance().proposal(mandate)))
+                .callForOutcome(
+                        new GovernanceContract.Propose(opened.governance().proposal(mandate)))
                 .join()
                 .resultOrThrow();
     }

@@ -160,7 +160,8 @@ class CertificateLedgerIT {
                 .open()) {
             ledger.ready().join();
             AccountClient account = ledger.account(governor);
-            account.callForOutcome(new GovernanceContract.Propose(ledger.governance().proposal(calls)))
+            account.callForOutcome(
+                            new GovernanceContract.Propose(ledger.governance().proposal(calls)))
                     .join()
                     .resultOrThrow();
             if (calls[0] instanceof SetDelay) {

@@ -33,6 +33,7 @@ import org.tallystick.application.DossierContract.VersionStatus;
 import org.tallystick.application.DossierContract.WhileCurrent;
 import org.tallystick.application.DossierContract.WhileLast;
 import org.tallystick.application.DossierContract.WrongShelf;
+import org.tallystick.contract.ApprovalContext;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Deposit;

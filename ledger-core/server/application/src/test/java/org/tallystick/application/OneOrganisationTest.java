@@ -413,7 +413,8 @@ class OneOrganisationTest {
                                 new AccessContract.Terms(Optional.of(until), Amount.ZERO))))
                 .join();
         ApprovalsContract.Approve approve = new ApprovalsContract.Approve(approval);
-        assertThatThrownBy(() -> registrar.callForOutcome(approve).join().resultOrThrow()).hasMessageContaining("clerk");
+        assertThatThrownBy(() -> registrar.callForOutcome(approve).join().resultOrThrow())
+                .hasMessageContaining("clerk");
         club.asTask((kit, clerk) -> clerk.call(approve));
         registrar.callForOutcome(ApprovalsContract.runsOf(order, steps).get(0)).join();
 

@@ -308,7 +308,8 @@ final class ContractCommands {
         }
 
         private SubmitResult succeeded(RunningNode node, ContractId contract, Bytes call) {
-            SubmitResult result = signing.at(node).callForOutcome(contract, call).join();
+            SubmitResult result =
+                    signing.at(node).callForOutcome(contract, call).join();
             node.requireSuccess(result);
             return result;
         }

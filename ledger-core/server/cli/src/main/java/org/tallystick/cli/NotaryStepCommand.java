@@ -136,7 +136,8 @@ final class NotaryStepCommand implements Remote {
             call = new Notary.NotarizeSigned(
                     codec.sign(ledger.chainId(), ownership, sender.id(), signing.signer(node)));
         }
-        node.requireSuccess(sender.callForOutcome(codec.id(), codec.encode(call)).join());
+        node.requireSuccess(
+                sender.callForOutcome(codec.id(), codec.encode(call)).join());
         return prove(ledger);
     }
 

@@ -53,8 +53,8 @@ final class TrainingLoad {
         CompletableFuture.allOf(senders.stream()
                         .map(sender -> {
                             Hash asset = TokenContract.assetId(sender.id(), SYMBOL);
-                            return sender.call(new TokenContract.Transfer(
-                                            asset, recipient.id(), Amount.of(1), Bytes.EMPTY));
+                            return sender.call(
+                                    new TokenContract.Transfer(asset, recipient.id(), Amount.of(1), Bytes.EMPTY));
                         })
                         .toArray(CompletableFuture[]::new))
                 .join();

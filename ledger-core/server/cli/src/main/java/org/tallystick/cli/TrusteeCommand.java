@@ -134,7 +134,9 @@ final class TrusteeCommand implements Remote {
             throw Exit.REJECTED.because("nothing was sent, as this node's account " + service + " is not admitted to "
                     + PollTermsText.nameOf(organisation));
         }
-        signer.callForOutcome(new Consent(poll, approved, organisation, service)).join().resultOrThrow();
+        signer.callForOutcome(new Consent(poll, approved, organisation, service))
+                .join()
+                .resultOrThrow();
         return Reply.ok(PollTermsText.nameOf(organisation) + " is a trustee of " + poll
                         + ". This node does the rest; keep it running until the result.")
                 .with("poll", poll)

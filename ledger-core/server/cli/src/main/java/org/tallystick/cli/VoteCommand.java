@@ -221,8 +221,8 @@ final class VoteCommand implements Remote {
         Map<Hash, CallOutcome<?>> results = new LinkedHashMap<>();
         Stream.concat(Stream.of(shown), equal.stream())
                 .distinct()
-                .forEach(
-                        open -> results.put(open.id(), governor.callForOutcome(vote(open)).join()));
+                .forEach(open -> results.put(
+                        open.id(), governor.callForOutcome(vote(open)).join()));
         List<AccountId> approvals = new ArrayList<>(shown.approvals());
         approvals.remove(governor.id());
         Reply reply = replyAfterVotes(node, results, preview, approvals);

@@ -114,7 +114,8 @@ class AnchorCommandsIT {
         return cluster.node(0)
                 .account(cluster.accountKey("author"))
                 .call(new Notebook.WritePage(page, text))
-                .join().receipt();
+                .join()
+                .receipt();
     }
 
     private static void anchorUpTo(long height) {

@@ -137,7 +137,9 @@ class AttachmentCommandsTest {
                 Hash.ZERO);
         Attachment<Costs.Bill> bill = Attachment.of(new Costs.Bill("", Optional.empty(), Blob.of(Bytes.EMPTY)));
         bill.deposited(ledger.attachments().deposit(sender.id(), draft).join().deposit());
-        return sender.callForOutcome(new Costs.Claim(bill, List.of(), Amount.ZERO)).join().resultOrThrow();
+        return sender.callForOutcome(new Costs.Claim(bill, List.of(), Amount.ZERO))
+                .join()
+                .resultOrThrow();
     }
 
     private List<String> expand(String input, String... words) throws IOException {

@@ -265,7 +265,8 @@ class CheckProofCommandTest {
                 .join()
                 .resultOrThrow();
         ApproveOrder approval = new ApproveOrder(office, id, hash, 0, end, Optional.empty());
-        relay.callForOutcome(new Approve(codec.sign(ledger.chainId(), approval, AccountCodec.idOf(bram.publicKey()), bram)))
+        relay.callForOutcome(
+                        new Approve(codec.sign(ledger.chainId(), approval, AccountCodec.idOf(bram.publicKey()), bram)))
                 .join()
                 .resultOrThrow();
         return relay.callInOrder(ApprovalsContract.runsOf(id, steps)).join().stream()

@@ -154,7 +154,12 @@ class JointProposalTest {
     }
 
     private static <R> R call(String governor, Call<R> call) {
-        return GOVERNORS.get(governor).client(ledger).callForOutcome(call).join().resultOrThrow();
+        return GOVERNORS
+                .get(governor)
+                .client(ledger)
+                .callForOutcome(call)
+                .join()
+                .resultOrThrow();
     }
 
     private static String type(String governor, String command, Exit expected) {

@@ -203,10 +203,11 @@ class NotaryCommandsIT {
     private void pruneAllBlocksSoFar(Ledger node) {
         AccountClient sender = node.account(cluster.accountKey("filler"));
         ContractCodec notary = new Notary().codec();
-        Supplier<Hash> makeBlock = () -> sender.callForOutcome(notary.id(), notary.encode(new Notary.Notarize(Hash.ZERO)))
-                .join()
-                .receiptOrThrow()
-                .transactionId();
+        Supplier<Hash> makeBlock =
+                () -> sender.callForOutcome(notary.id(), notary.encode(new Notary.Notarize(Hash.ZERO)))
+                        .join()
+                        .receiptOrThrow()
+                        .transactionId();
         ProofRequest ofLastBlock = ProofRequest.transaction(makeBlock.get());
         for (int blocks = 0; node.prove(ofLastBlock).join() instanceof ProofResult.Created; blocks++) {
             assertThat(blocks).isLessThan(4 * (int) Retention.MIN_BLOCKS);

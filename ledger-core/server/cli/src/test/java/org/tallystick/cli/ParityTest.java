@@ -259,8 +259,8 @@ class ParityTest {
             if (request.via().isQuery()) {
                 return Seen.result(node.ledger().query(request.query()).join(), List.of());
             } else if (request.via() == Via.BATCH) {
-                CallOutcome<BatchContract.Results> results =
-                        account.callForOutcome(CallBatch.of(FIRST_OF_BATCH, call)).join();
+                CallOutcome<BatchContract.Results> results = account.callForOutcome(CallBatch.of(FIRST_OF_BATCH, call))
+                        .join();
                 return Seen.result(results.resultOrThrow().of(call), textsOf(results.events()));
             }
             CallOutcome<Optional<String>> result = account.callForOutcome(call).join();

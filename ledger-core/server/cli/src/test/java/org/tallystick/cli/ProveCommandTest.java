@@ -47,7 +47,8 @@ class ProveCommandTest {
         node = new RunningNode(ledger, settings);
         transaction = ledger.account(cluster.accountKey("author"))
                 .call(new Notebook.WritePage(7, "seventh"))
-                .join().receipt()
+                .join()
+                .receipt()
                 .transactionId();
     }
 
@@ -103,7 +104,8 @@ class ProveCommandTest {
         Hash rung = node.ledger()
                 .account(cluster.accountKey("author"))
                 .call(new Bell.Ring(3))
-                .join().receipt()
+                .join()
+                .receipt()
                 .transactionId();
 
         assertThat(prove("bell.proof " + rung.toHex(), Exit.OK)).contains("bell.proof.schemas");

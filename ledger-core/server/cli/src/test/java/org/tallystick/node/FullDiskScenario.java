@@ -141,7 +141,8 @@ final class FullDiskScenario {
     private void aRunningTenantStallsAndIsRead(Ledger busy) {
         awaitWithTimeout().until(() -> {
             fillDisk();
-            var unused = us.settings.client(busy).callForOutcome(new TokenContract.Issue("EUR", us.account(), Amount.of(1)));
+            var unused =
+                    us.settings.client(busy).callForOutcome(new TokenContract.Issue("EUR", us.account(), Amount.of(1)));
             return busy.health().describe().contains("The disk cannot be written");
         });
         assertThat(busy.chain().block(1).join()).isPresent();

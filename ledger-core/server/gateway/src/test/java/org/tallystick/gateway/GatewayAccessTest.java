@@ -269,7 +269,8 @@ class GatewayAccessTest extends GatewayFixture {
         String path = "/v1/attachments/"
                 + ledger.account(FAMILY) // a batch deposits and registers as a single call does
                         .call(CallBatch.of(Town.grant(1, 1, ""), prove))
-                        .join().value()
+                        .join()
+                        .value()
                         .of(prove);
         assertThat(Stream.of(path, path + "/scan").map(target -> outcome(get(target))))
                 .containsOnly("422 MayNotRead");

@@ -137,8 +137,12 @@ class GatewayLimitsTest extends GatewayFixture {
     }
 
     private static QueryClient withSlowTokens(QueryClient real, CompletableFuture<Void> end) {
-        return intercept(QueryClient.class, real, (method, arguments, answer) -> arguments[0].equals(TokenContract.ID)
-                ? end.thenCompose(ended -> (CompletableFuture<?>) answer) : answer);
+        return intercept(
+                QueryClient.class,
+                real,
+                (method, arguments, answer) -> arguments[0].equals(TokenContract.ID)
+                        ? end.thenCompose(ended -> (CompletableFuture<?>) answer)
+                        : answer);
     }
 
     /** The gateway on a ledger whose queries of the token wait, as no contract can make them. */
@@ -149,7 +153,8 @@ class GatewayLimitsTest extends GatewayFixture {
                 LedgerState slow = intercept(
                         LedgerState.class,
                         real.state(),
-                        (method, arguments, answer) -> method.equals("asReader") ? withSlowTokens((QueryClient) answer, end) : answer);
+                        (method, arguments, answer) ->
+                                method.equals("asReader") ? withSlowTokens((QueryClient) answer, end) : answer);
                 gateway.start(intercept(
                         Ledger.class, real, (method, arguments, answer) -> method.equals("state") ? slow : answer));
             }

@@ -69,8 +69,7 @@ class GatewayOrderTest extends GatewayFixture {
 
         assertThat(sent.join())
                 .hasSameSizeAs(runs)
-                .allSatisfy(
-                        result -> assertThat(result.value().failure()).isEmpty());
+                .allSatisfy(result -> assertThat(result.value().failure()).isEmpty());
         assertThat(sent.join().stream()
                         .map(result -> result.receipt().height())
                         .distinct()
@@ -85,7 +84,8 @@ class GatewayOrderTest extends GatewayFixture {
     void theFirstCallThatRevertsFailsTheFutureAndTheOrderCanBeResumed() {
         List<Run> runs = office.approved(Collections.nCopies(4, office.step(ISSUE)));
 
-        assertThatThrownBy(() -> send(List.of(runs.get(0), runs.get(2), runs.get(3)))).hasCauseInstanceOf(RevertedException.class);
+        assertThatThrownBy(() -> send(List.of(runs.get(0), runs.get(2), runs.get(3))))
+                .hasCauseInstanceOf(RevertedException.class);
 
         assertThat(send(runs.subList(1, 4))).hasSize(3);
         assertThat(send(List.<Run>of())).isEmpty();

@@ -43,7 +43,10 @@ class GatewayReadRightsTest extends GatewayFixture {
     }
 
     private Receipt callAll(Call<?>... calls) {
-        return ledger.account(MUNICIPALITY).callForOutcome(CallBatch.of(calls)).join().receiptOrThrow();
+        return ledger.account(MUNICIPALITY)
+                .callForOutcome(CallBatch.of(calls))
+                .join()
+                .receiptOrThrow();
     }
 
     private List<String> outcomesOf(Receipt receipt) {

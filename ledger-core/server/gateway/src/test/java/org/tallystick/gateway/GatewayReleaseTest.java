@@ -72,7 +72,11 @@ class GatewayReleaseTest extends GatewayFixture {
     }
 
     private Hash send(Call<?> call) {
-        return ledger.account(MUNICIPALITY).callForOutcome(call).join().receiptOrThrow().transactionId();
+        return ledger.account(MUNICIPALITY)
+                .callForOutcome(call)
+                .join()
+                .receiptOrThrow()
+                .transactionId();
     }
 
     @Test
@@ -152,7 +156,10 @@ class GatewayReleaseTest extends GatewayFixture {
                 ledger.subscribe(Pets.Paid.class, ChainCursor.START, event -> old.complete(event.event()))) {
             assertThat(old.join()).isEqualTo(new Pets.Paid(30_000, 5));
         }
-        assertThat(ledger.account(MUNICIPALITY).callForOutcome(new Pets.Dog(4)).join().events())
+        assertThat(ledger.account(MUNICIPALITY)
+                        .callForOutcome(new Pets.Dog(4))
+                        .join()
+                        .events())
                 .isEmpty();
         RevertedException tooOld = catchThrowableOfType(
                 RevertedException.class,

@@ -245,10 +245,11 @@ class QuarantineIT {
         var approval = new ApprovalsContract.ApproveOrder(office, id, hash, 0, end, Optional.empty());
         var relay = ledgers.get(0).account(sender);
         relay.call(new ApprovalsContract.Prepare(sign(order, key(103)))).get();
-        relay.call(new ApprovalsContract.Approve(sign(approval, key(104))))
-                .get();
+        relay.call(new ApprovalsContract.Approve(sign(approval, key(104)))).get();
 
-        assertThat(relay.callForOutcome(ApprovalsContract.runsOf(id, steps).get(0)).get().toString())
+        assertThat(relay.callForOutcome(ApprovalsContract.runsOf(id, steps).get(0))
+                        .get()
+                        .toString())
                 .contains("contract unchecked", "quarantined");
         pause();
     }

@@ -112,7 +112,8 @@ class RecordedLedgersTest {
             Call<?> decision = new GovernanceContract.Propose(
                     ledger.governance().proposal(role, new Change.SetParameters(genesis.parameters())));
             Stream.of(ISSUE, decision, ISSUE, new Notebook.WritePage(1, "kept"), ISSUE)
-                    .forEach(call -> ledger.account(OWNER).callForOutcome(call).join().resultOrThrow());
+                    .forEach(call ->
+                            ledger.account(OWNER).callForOutcome(call).join().resultOrThrow());
             ledger.operations().backup(directory.resolve("backup")).join();
             Files.write(
                     directory.resolve("proof"),

@@ -47,7 +47,9 @@ class StandbyTest {
             assertThat(ledger.operations().listenAddress()).isEmpty();
             assertThat(ledger.operations().metrics()).isNotNull();
             assertThatThrownBy(ledger.operations().repair()::join).hasMessageContaining("in standby");
-            assertThatThrownBy(account.withValidity(Duration.ofMillis(500)).callForOutcome(issue).join()::resultOrThrow)
+            assertThatThrownBy(account.withValidity(Duration.ofMillis(500))
+                            .callForOutcome(issue)
+                            .join()::resultOrThrow)
                     .hasMessageContaining("operations().activate()");
             var waiting = account.callForOutcome(issue);
             assertThat(ledger.head().height()).isZero();

@@ -303,8 +303,7 @@ class TenantMigrationSenderIT {
         createNetwork("copied", one);
         AccountClient before = one.settings.client(one.running("copied"));
         List<PublicKey> custodians = List.of(one.running("copied").nodeId().key());
-        before.call(new SetClass(new DataClass("us", "post"), 1, 0, custodians))
-                .join();
+        before.call(new SetClass(new DataClass("us", "post"), 1, 0, custodians)).join();
         Letters.Send send = new Letters.Send(Attachment.of(new Letters.Letter("private")));
         Hash letter = before.call(send).join().value();
         one.killedWith("copied", record -> record.in(Stage.LEAVING, 1, new HostRef("gone", addressOf(two))));
@@ -316,7 +315,8 @@ class TenantMigrationSenderIT {
         long order = one.settings
                 .client(ledger)
                 .call(new Erase(List.of(letter)))
-                .join().value();
+                .join()
+                .value();
 
         ErasureReceipt receipt = awaitWithTimeout()
                 .until(

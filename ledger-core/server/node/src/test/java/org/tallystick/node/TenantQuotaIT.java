@@ -115,7 +115,9 @@ class TenantQuotaIT {
         }
 
         awaitWithTimeout().until(() -> {
-            var unused = us.settings.client(large).callForOutcome(new TokenContract.Issue("EUR", us.account(), Amount.of(1)));
+            var unused = us.settings
+                    .client(large)
+                    .callForOutcome(new TokenContract.Issue("EUR", us.account(), Amount.of(1)));
             return large.health().describe().matches("(?s).*disk quota.*no erasure orders.*");
         });
         us.write("small");

@@ -260,8 +260,9 @@ final class JdbcListenerPositions implements ListenerPositions {
     private static Cursor read(ResultSet row) throws SQLException {
         long height = row.getLong("block_height");
         Optional<Hash> block = hashIn(row, "block_hash");
-        ChainCursor handled =
-                block.isEmpty() ? ChainCursor.startAt(height) : new ChainCursor(height, row.getInt("event_index"), block);
+        ChainCursor handled = block.isEmpty()
+                ? ChainCursor.startAt(height)
+                : new ChainCursor(height, row.getInt("event_index"), block);
         long scannedHeight = row.getLong("scanned_height");
         Optional<ChainCursor> scanned = hashIn(row, "scanned_hash").map(hash -> ChainCursor.after(scannedHeight, hash));
         return new Cursor(handled, Instant.ofEpochMilli(row.getLong("block_time_ms")), scanned);
@@ -281,7 +282,7 @@ final class JdbcListenerPositions implements ListenerPositions {
                 cursor.time().toEpochMilli(),
                 new SqlParameterValue(
                         Types.BIGINT, cursor.scanned().map(ChainCursor::height).orElse(null)),
-                hex(cursor.scanned().flatMap(ChainCursor::block)),
+                hex(cursor.scanned().flatMap(ChainCursor::hash)),
                 chain,
                 listener));
     }

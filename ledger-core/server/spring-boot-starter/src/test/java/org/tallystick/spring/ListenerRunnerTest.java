@@ -97,8 +97,7 @@ class ListenerRunnerTest {
         InMemoryLedger beans = new InMemoryLedger();
         ledger = beans.inMemoryLedgerBuilder(List.of(new Bell())).open();
         AccountClient account = beans.inMemoryLedgerAccount(ledger);
-        heightOfFirstRing =
-                account.call(new Bell.Ring(1)).join().receipt().height();
+        heightOfFirstRing = account.call(new Bell.Ring(1)).join().receipt().height();
         account.callForOutcome(new Bell.Ring(2)).join().resultOrThrow();
         account.callForOutcome(new Bell.Ring(3)).join().resultOrThrow();
     }

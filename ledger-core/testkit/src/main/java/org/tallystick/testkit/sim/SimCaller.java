@@ -68,7 +68,8 @@ public final class SimCaller {
         }
         List<Receipt> receipts = new ArrayList<>();
         lastFirst.forEach(transaction -> receipts.add(
-                0, awaitResponse(ledger -> ledger.submitForOutcome(transaction).thenApply(SubmitResult::receiptOrThrow))));
+                0,
+                awaitResponse(ledger -> ledger.submitForOutcome(transaction).thenApply(SubmitResult::receiptOrThrow))));
         return receipts;
     }
 

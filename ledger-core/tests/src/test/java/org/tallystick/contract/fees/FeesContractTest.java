@@ -132,9 +132,11 @@ class FeesContractTest {
 
         assertThatThrownBy(() -> harness.executeForOutcome(signed(transfer(alice, bob, 1))))
                 .hasMessageContaining("offers none");
-        assertThatThrownBy(() -> harness.executeForOutcome(signed(transfer(alice, bob, 1).fee(Fee.upTo(Amount.of(5_000))))))
+        assertThatThrownBy(() ->
+                        harness.executeForOutcome(signed(transfer(alice, bob, 1).fee(Fee.upTo(Amount.of(5_000))))))
                 .hasMessageContaining("offers at most 5000");
-        assertThatThrownBy(() -> harness.executeForOutcome(signed(transfer(alice, bob, 1).fee(greatest))))
+        assertThatThrownBy(() ->
+                        harness.executeForOutcome(signed(transfer(alice, bob, 1).fee(greatest))))
                 .hasMessageContaining("its payer has");
         assertThatThrownBy(() -> harness.call(poor, new Transfer(asset, bob, Amount.of(1))))
                 .hasMessageContaining("its payer has 0");
@@ -152,7 +154,7 @@ class FeesContractTest {
                 .build();
 
         assertThatThrownBy(() -> new ContractTestHarness(free)
-                        .execute(TransactionCodec.sign(body, List.of(harness.signer(alice)))))
+                        .executeForOutcome(TransactionCodec.sign(body, List.of(harness.signer(alice)))))
                 .hasMessageContaining("has no fees");
     }
 
@@ -171,7 +173,8 @@ class FeesContractTest {
         assertThatThrownBy(() -> harness.executeForOutcome(
                         new SignedTransaction(other.body(), other.signatures(), sponsored.sponsorSignatures())))
                 .hasMessageContaining("a signature is wrong");
-        assertThatThrownBy(() -> harness.executeForOutcome(TransactionCodec.sponsor(other, List.of(harness.signer(poor)))))
+        assertThatThrownBy(
+                        () -> harness.executeForOutcome(TransactionCodec.sponsor(other, List.of(harness.signer(poor)))))
                 .hasMessageContaining("WrongSigners");
     }
 

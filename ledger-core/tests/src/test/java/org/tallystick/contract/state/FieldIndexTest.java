@@ -163,7 +163,8 @@ class FieldIndexTest {
 
         Shelf(boolean listed, String... indexes) {
             super("shelf", 1);
-            var books = listed ? table("books", Long.class, Book.class) : unorderedTable("books", Long.class, Book.class);
+            var books =
+                    listed ? table("books", Long.class, Book.class) : unorderedTable("books", Long.class, Book.class);
             for (String fields : indexes) {
                 index(books, fields.split(" "));
             }

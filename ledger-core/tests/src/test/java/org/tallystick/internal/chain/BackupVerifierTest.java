@@ -193,7 +193,8 @@ public class BackupVerifierTest {
             AccountClient account = ledger.account(GOVERNOR);
             Change.SetParameters change = new Change.SetParameters(
                     ledger.config().parameters().toBuilder().maxLanes(100).build());
-            account.callForOutcome(new GovernanceContract.Propose(ledger.governance().proposal(change)))
+            account.callForOutcome(
+                            new GovernanceContract.Propose(ledger.governance().proposal(change)))
                     .join()
                     .resultOrThrow();
             await().until(() -> ledger.config().epoch() == 1);

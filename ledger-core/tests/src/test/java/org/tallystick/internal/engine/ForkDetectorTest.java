@@ -128,7 +128,8 @@ class ForkDetectorTest {
                 Change.SetParameters change = new Change.SetParameters(ledger.config().parameters().toBuilder()
                         .maxLanes(100 * variant + i)
                         .build());
-                account.callForOutcome(new GovernanceContract.Propose(ledger.governance().proposal(change)))
+                account.callForOutcome(new GovernanceContract.Propose(
+                                ledger.governance().proposal(change)))
                         .join()
                         .resultOrThrow();
                 await().pollInterval(Duration.ofMillis(2))

@@ -37,7 +37,8 @@ class AccountKeysTest {
                     .validUntil(Instant.now().plus(Duration.ofMinutes(5)))
                     .call(TokenContract.ID, TokenCalls.issue("EUR", alice.id(), 1))
                     .build();
-            CompletableFuture<SubmitResult> pending = ledger.submitForOutcome(TransactionCodec.sign(waits, List.of(OLD)));
+            CompletableFuture<SubmitResult> pending =
+                    ledger.submitForOutcome(TransactionCodec.sign(waits, List.of(OLD)));
 
             alice.call(new ChangeKeys(new Keys(List.of(NEW.publicKey()), 1, List.of())))
                     .get(20, TimeUnit.SECONDS);
@@ -52,9 +53,7 @@ class AccountKeysTest {
                             SubmitResult.Rejected.class,
                             rejected -> assertThat(rejected.rejection().reason())
                                     .isEqualTo(Rejection.Reason.WRONG_SIGNERS));
-            ledger.account(alice.id(), List.of(NEW))
-                    .call(issue)
-                    .get(20, TimeUnit.SECONDS);
+            ledger.account(alice.id(), List.of(NEW)).call(issue).get(20, TimeUnit.SECONDS);
         }
     }
 }

@@ -121,7 +121,8 @@ class BatchTest {
 
     private RevertedException revertOf(int account, Call<?>... calls) {
         return catchThrowableOfType(
-                RevertedException.class, network.as(account).callForOutcome(CallBatch.of(calls)).join()::resultOrThrow);
+                RevertedException.class,
+                network.as(account).callForOutcome(CallBatch.of(calls)).join()::resultOrThrow);
     }
 
     private Batch batch(Call<?>... calls) {
@@ -129,7 +130,8 @@ class BatchTest {
     }
 
     private Rejection rejectionOf(int account, Bytes batch) {
-        SubmitResult result = network.as(account).callForOutcome(BatchContract.ID, batch).join();
+        SubmitResult result =
+                network.as(account).callForOutcome(BatchContract.ID, batch).join();
         return ((SubmitResult.Rejected) result).rejection();
     }
 
@@ -139,7 +141,8 @@ class BatchTest {
         Abacus.Add second = new Abacus.Add(10);
 
         CallOutcome<Results> result = network.as(ASSEN)
-                .callForOutcome(CallBatch.of(new Abacus.Add(1), new Shelf.Put(1, bytes(20_000)), second, new Abacus.Who()))
+                .callForOutcome(
+                        CallBatch.of(new Abacus.Add(1), new Shelf.Put(1, bytes(20_000)), second, new Abacus.Who()))
                 .join();
 
         Results answers = result.resultOrThrow();
@@ -190,8 +193,11 @@ class BatchTest {
         assertThat(revertOf(ASSEN, fills, new Abacus.Noise(33, 0)).reason()).contains(new BatchContract.ReceiptFull());
         assertThat(revertOf(ASSEN, fills, new Abacus.Noise(0, 2_044)).code()).isEqualTo("ReceiptFull");
 
-        assertThatThrownBy(() -> network.as(ASSEN).callForOutcome(CallBatch.of())).hasMessageContaining("1 to 32 calls, not 0");
-        assertThatThrownBy(() -> network.as(ASSEN).withValidity(MINUTE).callForOutcome(new CallBatch(Collections.nCopies(33, fills))))
+        assertThatThrownBy(() -> network.as(ASSEN).callForOutcome(CallBatch.of()))
+                .hasMessageContaining("1 to 32 calls, not 0");
+        assertThatThrownBy(() -> network.as(ASSEN)
+                        .withValidity(MINUTE)
+                        .callForOutcome(new CallBatch(Collections.nCopies(33, fills))))
                 .hasMessageContaining("1 to 32 calls, not 33");
     }
 
@@ -295,7 +301,8 @@ class BatchTest {
 
     private List<Event> eventsOfDecision(Call<?> call) {
         return network.as(GOVERNOR)
-                .callForOutcome(new GovernanceContract.Propose(network.ledger.governance().proposal(call)))
+                .callForOutcome(new GovernanceContract.Propose(
+                        network.ledger.governance().proposal(call)))
                 .join()
                 .events();
     }
@@ -319,7 +326,8 @@ class BatchTest {
         try (var ledger = new SoloLedger().contract(new Abacus()).open()) {
             Results answers = ledger.account(MockSigner.numbered(ASSEN))
                     .call(CallBatch.of(new Abacus.Add(1), new Abacus.Who()))
-                    .join().value();
+                    .join()
+                    .value();
 
             assertThat(answers.of(new Abacus.Who()).organisation()).isEmpty();
             assertThat(ledger.state().schemas()).containsKey("batch");

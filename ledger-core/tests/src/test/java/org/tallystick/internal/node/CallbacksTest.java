@@ -58,7 +58,8 @@ class CallbacksTest {
     }
 
     private CompletableFuture<SubmitResult> issue() {
-        return account.callForOutcome(TokenContract.ID, TokenCalls.issue("T" + issued.incrementAndGet(), account.id(), 1));
+        return account.callForOutcome(
+                TokenContract.ID, TokenCalls.issue("T" + issued.incrementAndGet(), account.id(), 1));
     }
 
     /** Waits in its queries. */

@@ -180,7 +180,8 @@ class CodeConsentTest {
         Ledger running = fees.open();
         sell();
         Release release = fees.outvote(second);
-        running.account(VALIDATOR).callForOutcome(new RegistryContract.Announce(release, true)); // in place of a quorum of others
+        running.account(VALIDATOR)
+                .callForOutcome(new RegistryContract.Announce(release, true)); // in place of a quorum of others
         until(() -> running.health().code().equals("VersionNeeded"));
         assertThat(running.query(new Fee.Total()).join()).isEqualTo(1);
 
@@ -243,7 +244,8 @@ class CodeConsentTest {
 
     private static SignedTransaction sign(Ledger ledger, Signer key, GovernanceContract.Approve approval) {
         return ledger.account(key)
-                .withValidity(Duration.ofMinutes(2)).signTransaction(
+                .withValidity(Duration.ofMinutes(2))
+                .signTransaction(
                         GovernanceContract.ID,
                         ledger.state().codec(approval.getClass()).encode(approval))
                 .join();
@@ -307,7 +309,8 @@ class CodeConsentTest {
         Ledger ledger = fees.open();
         fees.release(LedgerGovernance.codeOf(new LimitedFee()));
 
-        assertThat(ledger.account(USER).callForOutcome(new Fee.Sell(100)).join().events()).containsExactly(new Fee.Paid(100, 0));
+        assertThat(ledger.account(USER).callForOutcome(new Fee.Sell(100)).join().events())
+                .containsExactly(new Fee.Paid(100, 0));
         assertThatThrownBy(() -> fees.call(USER, new Fee.Sell(501)))
                 .isInstanceOf(RevertedException.class)
                 .hasMessageContaining("At most 500 cents.");

@@ -122,7 +122,10 @@ class DueCallKeeperTest {
     }
 
     private void arm(long number, Instant at, boolean needsRole) {
-        network.as(BREDA).callForOutcome(new Alarms.Arm(number, at, needsRole)).join().resultOrThrow();
+        network.as(BREDA)
+                .callForOutcome(new Alarms.Arm(number, at, needsRole))
+                .join()
+                .resultOrThrow();
     }
 
     private List<AccountId> ringers() {

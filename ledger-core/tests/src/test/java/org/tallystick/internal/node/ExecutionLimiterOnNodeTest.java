@@ -56,7 +56,8 @@ class ExecutionLimiterOnNodeTest {
                 .validUntil(Instant.now().plusSeconds(600))
                 .call(HAZARDS.id(), HAZARDS.codec().encode(call))
                 .build();
-        return ledger.submitForOutcome(TransactionCodec.sign(body, List.of(signer))).join();
+        return ledger.submitForOutcome(TransactionCodec.sign(body, List.of(signer)))
+                .join();
     }
 
     @Test

@@ -59,7 +59,8 @@ class NodeSupervisorTest {
     }
 
     private SubmitResult issue() throws Exception {
-        SubmitResult result = account.callForOutcome(TokenContract.ID, TokenCalls.issue("T" + issued++, account.id(), 1))
+        SubmitResult result = account.callForOutcome(
+                        TokenContract.ID, TokenCalls.issue("T" + issued++, account.id(), 1))
                 .get(20, TimeUnit.SECONDS);
         if (result instanceof SubmitResult.Final ended) {
             acknowledged.add(ended.receipt());

@@ -73,7 +73,8 @@ class NodeTrustTest {
 
     private static void propose(Ledger ledger, Change change) {
         ledger.account(CHAIR)
-                .callForOutcome(new GovernanceContract.Propose(ledger.governance().proposal(change)))
+                .callForOutcome(
+                        new GovernanceContract.Propose(ledger.governance().proposal(change)))
                 .join()
                 .resultOrThrow();
     }
@@ -87,7 +88,10 @@ class NodeTrustTest {
     }
 
     private static void addBlock(Ledger ledger) {
-        ledger.account(CHAIR).callForOutcome(new GovernanceContract.Withdraw()).join().resultOrThrow();
+        ledger.account(CHAIR)
+                .callForOutcome(new GovernanceContract.Withdraw())
+                .join()
+                .resultOrThrow();
     }
 
     /** The last block of epoch 0 on another chain of this genesis. */

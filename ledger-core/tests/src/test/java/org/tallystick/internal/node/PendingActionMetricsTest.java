@@ -29,7 +29,9 @@ class PendingActionMetricsTest {
     void aDecisionCountsWhileItWaitsForItsDelay() {
         network.decide(new Change.SetDelay(Duration.ofHours(1).toMillis()));
         while (network.ledger.config().epoch() == 0) { // a change takes effect some blocks later
-            network.as(SharedLedger.ASSEN).callForOutcome(new SharedLedger.Shelf.Take(1)).join();
+            network.as(SharedLedger.ASSEN)
+                    .callForOutcome(new SharedLedger.Shelf.Take(1))
+                    .join();
         }
         assertThat(waitingDecisions()).containsExactly(0.0);
 

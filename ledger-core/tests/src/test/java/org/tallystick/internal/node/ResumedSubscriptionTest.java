@@ -66,8 +66,8 @@ class ResumedSubscriptionTest {
         growTo(3);
         long head = ledger.head().height();
 
-        for (ChainCursor lost :
-                List.of(ChainCursor.after(1, LOST), ChainCursor.after(head, LOST), new ChainCursor(2, 1, Optional.of(LOST)))) {
+        for (ChainCursor lost : List.of(
+                ChainCursor.after(1, LOST), ChainCursor.after(head, LOST), new ChainCursor(2, 1, Optional.of(LOST)))) {
             try (Subscription subscription = resume(lost)) {
                 assertThatThrownBy(subscription.ended()::join).hasCauseInstanceOf(HistoryMismatchException.class);
                 await().until(() ->

@@ -184,12 +184,14 @@ class SharedCapacityTest {
             network.pause();
             ContractCodec codec = network.ledger.state().codec(Shelf.Take.class);
             Supplier<SignedTransaction> next = () -> network.as(ASSEN)
-                    .withValidity(Duration.ofMinutes(10)).signTransaction(codec.id(), codec.encode(SMALL))
+                    .withValidity(Duration.ofMinutes(10))
+                    .signTransaction(codec.id(), codec.encode(SMALL))
                     .join();
             Transaction pending = next.get().body();
             SignedTransaction forged = TransactionCodec.sign(pending, List.of(MockSigner.numbered(BREDA)));
 
-            assertThat(network.ledger.relayForOutcome(forged, "forger").join()).isInstanceOf(SubmitResult.Rejected.class);
+            assertThat(network.ledger.relayForOutcome(forged, "forger").join())
+                    .isInstanceOf(SubmitResult.Rejected.class);
 
             assertThat(next.get().body().lane()).isNotEqualTo(pending.lane());
         }

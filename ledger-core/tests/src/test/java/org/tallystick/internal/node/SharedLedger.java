@@ -167,7 +167,8 @@ final class SharedLedger implements AutoCloseable {
     /** The one governor decides on calls. */
     void decide(Call<?>... calls) {
         as(GOVERNOR)
-                .callForOutcome(new GovernanceContract.Propose(ledger.governance().proposal(calls)))
+                .callForOutcome(
+                        new GovernanceContract.Propose(ledger.governance().proposal(calls)))
                 .join()
                 .resultOrThrow();
     }
@@ -189,7 +190,8 @@ final class SharedLedger implements AutoCloseable {
 
     /** Submits a call once, at a place of the test's choice. */
     CompletableFuture<SubmitResult> submit(int account, int lane, long sequence, Call<?> call) {
-        return ledger.submitForOutcome(sign(account, lane, sequence, call, Instant.now().plusSeconds(600)));
+        return ledger.submitForOutcome(
+                sign(account, lane, sequence, call, Instant.now().plusSeconds(600)));
     }
 
     /** Keeps the node from making blocks until {@link #resume}. */

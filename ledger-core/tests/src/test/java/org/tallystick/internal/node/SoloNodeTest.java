@@ -160,7 +160,8 @@ class SoloNodeTest {
     @Test
     void transferBecomesFinalAndShowsInTheState() throws Exception {
         Ledger ledger = open(new SoloLedger());
-        Receipt issued = receipt(ledger.submitForOutcome(sign(ledger, 0, TOKEN, TokenCalls.issue("EUR", aliceId, 100))));
+        Receipt issued =
+                receipt(ledger.submitForOutcome(sign(ledger, 0, TOKEN, TokenCalls.issue("EUR", aliceId, 100))));
         SignedTransaction transfer = sign(ledger, 1, TOKEN, TokenCalls.transfer(asset, bobId, 30));
         Receipt moved = receipt(ledger.submitForOutcome(transfer));
 
@@ -212,7 +213,8 @@ class SoloNodeTest {
                 .isEqualTo(Reason.UNKNOWN_CONTRACT);
         assertThat(reason(ledger.submitForOutcome(sign(ledger, 0, TOKEN, Bytes.utf8("?")))))
                 .isEqualTo(Reason.BAD_CALL);
-        assertThat(reason(ledger.submitForOutcome(sign(ledger, 5_000, TOKEN, issue)))).isEqualTo(Reason.SEQUENCE_TOO_HIGH);
+        assertThat(reason(ledger.submitForOutcome(sign(ledger, 5_000, TOKEN, issue))))
+                .isEqualTo(Reason.SEQUENCE_TOO_HIGH);
         assertThat(reason(ledger.submitForOutcome(sign(ledger, 0, ODD, Bytes.wrap(new byte[200_000])))))
                 .isEqualTo(Reason.TOO_LARGE);
         assertThat(ledger.head().height()).isZero();
@@ -225,7 +227,8 @@ class SoloNodeTest {
     void fullPoolRejectsAndLosesNothingItAccepted() throws Exception {
         Ledger ledger = open(new SoloLedger().limits(new MempoolLimits(4, 1 << 20, 10, 100)));
         Bytes issue = TokenCalls.issue("EUR", aliceId, 1);
-        CompletableFuture<SubmitResult> third = ledger.submitForOutcome(sign(ledger, 2, TOKEN, issue)); // waits for 0 and 1
+        CompletableFuture<SubmitResult> third =
+                ledger.submitForOutcome(sign(ledger, 2, TOKEN, issue)); // waits for 0 and 1
         CompletableFuture<SubmitResult> second = ledger.submitForOutcome(sign(ledger, 1, TOKEN, issue));
         await().until(() -> ledger.chain()
                         .status(TransactionCodec.id(
@@ -379,7 +382,8 @@ class SoloNodeTest {
     @Test
     void callThatIsToBeTriedAgainEndsWhenTheNodeCloses() {
         Ledger ledger = open(new SoloLedger().limits(new MempoolLimits(0, 1 << 20, 10, 100)));
-        CompletableFuture<SubmitResult> call = ledger.account(alice).callForOutcome(TOKEN, TokenCalls.issue("EUR", aliceId, 1));
+        CompletableFuture<SubmitResult> call =
+                ledger.account(alice).callForOutcome(TOKEN, TokenCalls.issue("EUR", aliceId, 1));
         await().during(java.time.Duration.ofMillis(200)).until(() -> !call.isDone());
         ledger.close();
         assertThat(call)

@@ -48,7 +48,8 @@ class TenantMemoryTest {
     private void issue(int from, int to) {
         AccountClient account = ledger.account(MockSigner.numbered(1));
         List<CompletableFuture<SubmitResult>> calls = IntStream.range(from, to)
-                .mapToObj(number -> account.callForOutcome(TokenContract.ID, TokenCalls.issue("T" + number, account.id(), 1)))
+                .mapToObj(number ->
+                        account.callForOutcome(TokenContract.ID, TokenCalls.issue("T" + number, account.id(), 1)))
                 .toList();
         calls.forEach(
                 call -> assertThat(call.thenApply(SubmitResult::resultOrThrow)).succeedsWithin(TIMEOUT));

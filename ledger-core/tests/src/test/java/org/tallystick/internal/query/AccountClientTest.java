@@ -89,8 +89,8 @@ class AccountClientTest {
     @Test
     void lanesOfRejectedTransactionsComeBack() {
         for (int i = 0; i < 3 * LANES; i++) {
-            SignedTransaction signed =
-                    await(ledger.account(alice).withValidity(MINUTE).signTransaction(new ContractId("none"), issue), MINUTE);
+            SignedTransaction signed = await(
+                    ledger.account(alice).withValidity(MINUTE).signTransaction(new ContractId("none"), issue), MINUTE);
             assertThat(await(ledger.submitForOutcome(signed), MINUTE)).isInstanceOf(SubmitResult.Rejected.class);
         }
         assertFinal(call(), Duration.ofMillis(400));
@@ -120,7 +120,8 @@ class AccountClientTest {
                 aliceId,
                 List.of(alice)); // is never notified of submissions
         for (int i = 0; i < 3 * LANES; i++) {
-            SignedTransaction signed = await(elsewhere.withValidity(MINUTE).signTransaction(TokenContract.ID, issue), MINUTE);
+            SignedTransaction signed =
+                    await(elsewhere.withValidity(MINUTE).signTransaction(TokenContract.ID, issue), MINUTE);
             assertFinal(ledger.submitForOutcome(signed), Duration.ofSeconds(1));
         }
         assertThat(scheduler.now()).isLessThan(Duration.ofSeconds(10).toNanos());
@@ -157,7 +158,11 @@ class AccountClientTest {
 
     @Test
     void longestValidityIsThatOfTheLedger() {
-        assertFinal(ledger.account(alice).withValidity(Duration.ofSeconds(Long.MAX_VALUE)).callForOutcome(TokenContract.ID, issue), MINUTE);
+        assertFinal(
+                ledger.account(alice)
+                        .withValidity(Duration.ofSeconds(Long.MAX_VALUE))
+                        .callForOutcome(TokenContract.ID, issue),
+                MINUTE);
     }
 
     @Test
@@ -177,7 +182,8 @@ class AccountClientTest {
                 .runtime((name, uncaught) -> again)
                 .open()) {
             assertFinal(
-                    shared.account(aliceId, List.of(keys.get(2), keys.get(0))).callForOutcome(TokenContract.ID, issue), MINUTE);
+                    shared.account(aliceId, List.of(keys.get(2), keys.get(0))).callForOutcome(TokenContract.ID, issue),
+                    MINUTE);
             SubmitResult alone = await(shared.account(alice).callForOutcome(TokenContract.ID, issue), MINUTE);
             assertThat(((SubmitResult.Rejected) alone).rejection().reason()).isEqualTo(Rejection.Reason.WRONG_SIGNERS);
         }

@@ -54,7 +54,8 @@ class FeePolicyTest {
     }
 
     private static SubmitResult submit(AccountClient client) {
-        return client.callForOutcome(TokenContract.ID, TokenCalls.issue("OWN", RICH, 1)).join();
+        return client.callForOutcome(TokenContract.ID, TokenCalls.issue("OWN", RICH, 1))
+                .join();
     }
 
     private static Reason rejection(SubmitResult result) {

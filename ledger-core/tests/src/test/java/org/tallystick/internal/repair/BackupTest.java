@@ -56,7 +56,8 @@ class BackupTest {
         AccountClient account = ledger.account(alice);
         List<CompletableFuture<SubmitResult>> all = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            all.add(account.callForOutcome(TokenContract.ID, TokenCalls.issue("EUR", AccountCodec.idOf(alice.publicKey()), 1)));
+            all.add(account.callForOutcome(
+                    TokenContract.ID, TokenCalls.issue("EUR", AccountCodec.idOf(alice.publicKey()), 1)));
         }
         return all;
     }

@@ -131,8 +131,8 @@ class CatchingUpTest {
                     .call(TokenContract.ID, call)
                     .resourceLimit(100_000)
                     .build();
-            SubmitResult result =
-                    source.submitForOutcome(TransactionCodec.sign(body, List.of(key))).get(10, TimeUnit.SECONDS);
+            SubmitResult result = source.submitForOutcome(TransactionCodec.sign(body, List.of(key)))
+                    .get(10, TimeUnit.SECONDS);
             assertThat(result.receiptOrThrow().succeeded()).isTrue();
         }
         for (long height = 1; height <= source.head().height(); height++) {

@@ -85,7 +85,10 @@ class SnapshotStepsTest {
                             statement, List.of(RecoveryCertificate.sign(statement, ledger.chainId(), RECOVERY_KEY))))
                     .join();
             atRecovery = ledger.governance().checkpoint();
-            ledger.account(CHAIR).callForOutcome(new GovernanceContract.Withdraw()).join().resultOrThrow();
+            ledger.account(CHAIR)
+                    .callForOutcome(new GovernanceContract.Withdraw())
+                    .join()
+                    .resultOrThrow();
             real = ledger.prove(ProofRequest.block(ledger.head().height()))
                     .join()
                     .resultOrThrow();

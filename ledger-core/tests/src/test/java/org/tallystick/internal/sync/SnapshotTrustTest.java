@@ -56,7 +56,9 @@ class SnapshotTrustTest {
         try (Ledger ledger = solo.open()) {
             for (long amount : amounts) {
                 ledger.account(ISSUER)
-                        .callForOutcome(TokenContract.ID, TokenCalls.issue("EUR", AccountCodec.idOf(ISSUER.publicKey()), amount))
+                        .callForOutcome(
+                                TokenContract.ID,
+                                TokenCalls.issue("EUR", AccountCodec.idOf(ISSUER.publicKey()), amount))
                         .join();
             }
         }

@@ -198,7 +198,8 @@ final class Attacks implements AutoCloseable {
         repeat("governor: bulky proposals", perSecond(5), number -> {
             Call<?>[] calls = {bulky(number), bulky(number), bulky(number), bulky(number)};
             node.account(hostile.governor())
-                    .callForOutcome(new GovernanceContract.Propose(node.governance().proposal(calls)));
+                    .callForOutcome(
+                            new GovernanceContract.Propose(node.governance().proposal(calls)));
         });
         repeat(
                 "stopper: stops",

@@ -181,8 +181,8 @@ public final class MixedSoak implements Callable<Integer> {
         Writers writers = new Writers(ledgers);
         Readers readers = new Readers(ledgers, nodes.gateways(), writers);
         AtomicLong delivered = new AtomicLong();
-        Subscription events = ledgers.get(0)
-                .subscribe(Transferred.class, ChainCursor.START, event -> delivered.incrementAndGet());
+        Subscription events =
+                ledgers.get(0).subscribe(Transferred.class, ChainCursor.START, event -> delivered.incrementAndGet());
         Duration period = Duration.ofSeconds(1).dividedBy(rate);
         try (PacedTask maintenance =
                         new PacedTask("maintenance", maintenanceInterval, () -> maintain(nodes), report::addProblem);

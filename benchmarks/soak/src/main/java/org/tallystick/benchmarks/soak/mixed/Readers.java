@@ -110,8 +110,7 @@ final class Readers {
 
     private void replaceSubscription(int node) {
         LedgerClient ledger = ledgers.get(node);
-        ChainCursor from =
-                ChainCursor.startAt(ledger.latestBlock().join().height());
+        ChainCursor from = ChainCursor.startAt(ledger.latestBlock().join().height());
         subscriptions.add(anyStore(node).subscribe("", from, change -> {}));
         if (subscriptions.size() > SUBSCRIPTIONS) {
             Subscription oldest = subscriptions.remove();
@@ -124,7 +123,8 @@ final class Readers {
     private void overdraw(int node) throws IOException {
         Transfer transfer =
                 new Transfer(writers.asset(), writers.account(node + 1).id(), Amount.of(Long.MAX_VALUE / 2));
-        SubmitResult result = writers.account(node).callForOutcome(transfer).join().submitted();
+        SubmitResult result =
+                writers.account(node).callForOutcome(transfer).join().submitted();
         if (!(result instanceof SubmitResult.Final done) || done.receipt().succeeded()) {
             throw new IOException("a transfer without funds ended with " + result);
         }

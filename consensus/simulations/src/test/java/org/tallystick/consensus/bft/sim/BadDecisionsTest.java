@@ -247,7 +247,8 @@ class BadDecisionsTest {
         upload(lying);
         decide(Release.of(lying));
 
-        assertThat(caller.offerForOutcome(SimCrypto.MOCK.validator(0), new RegistryContract.Announce(Release.of(second), true)))
+        assertThat(caller.offerForOutcome(
+                        SimCrypto.MOCK.validator(0), new RegistryContract.Announce(Release.of(second), true)))
                 .asString()
                 .contains("NOT_ADMITTED");
         assertThat(counterVersion()).isEqualTo(1);

@@ -64,7 +64,10 @@ class ClocksTest {
     private void call(int machine, long timeoutNanos) {
         CompletableFuture<SubmitResult> done = new CompletableFuture<>();
         SimMachine at = cluster.machine(machine);
-        at.run(() -> at.ledger().account(signer).callForOutcome(TokenContract.ID, issue).thenAccept(done::complete));
+        at.run(() -> at.ledger()
+                .account(signer)
+                .callForOutcome(TokenContract.ID, issue)
+                .thenAccept(done::complete));
         assertThat(cluster.runUntil(done::isDone, timeoutNanos))
                 .as("%s; %s", at.ledger().health(), cluster.checks().violations())
                 .isTrue();

@@ -147,7 +147,8 @@ class MembershipTest {
                 .validUntil(new SimCaller(cluster).now().plus(Duration.ofMinutes(50)))
                 .call(GovernanceContract.ID, call.call())
                 .build();
-        CompletableFuture<SubmitResult> result = machine.ledger().submitForOutcome(TransactionCodec.sign(early, List.of(key)));
+        CompletableFuture<SubmitResult> result =
+                machine.ledger().submitForOutcome(TransactionCodec.sign(early, List.of(key)));
         runOn(2);
         assertThat(result).isNotDone();
 

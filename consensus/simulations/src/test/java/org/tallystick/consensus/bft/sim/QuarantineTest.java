@@ -114,7 +114,8 @@ class QuarantineTest {
                 .build();
         List<CompletableFuture<SubmitResult>> result = new ArrayList<>();
         cluster.machine(machine)
-                .asApplication(ledger -> result.add(ledger.submitForOutcome(TransactionCodec.sign(body, List.of(sender)))));
+                .asApplication(
+                        ledger -> result.add(ledger.submitForOutcome(TransactionCodec.sign(body, List.of(sender)))));
         return new Submission(TransactionCodec.id(body), result.get(0));
     }
 

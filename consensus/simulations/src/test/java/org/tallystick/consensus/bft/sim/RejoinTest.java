@@ -174,7 +174,8 @@ class RejoinTest {
                 .build();
         List<CompletableFuture<SubmitResult>> result = new ArrayList<>();
         cluster.machine(1)
-                .asApplication(ledger -> result.add(ledger.submitForOutcome(TransactionCodec.sign(body, List.of(sender)))));
+                .asApplication(
+                        ledger -> result.add(ledger.submitForOutcome(TransactionCodec.sign(body, List.of(sender)))));
         return result.get(0);
     }
 

@@ -189,7 +189,8 @@ class StakedClusterTest {
                 }
             }
             assertThat(sent).isGreaterThan(16_384);
-            var unused = ledger.submitForOutcome(TransactionCodec.sign(nodeTransaction(0), List.of(CRYPTO.validator(0))))
+            var unused = ledger.submitForOutcome(
+                            TransactionCodec.sign(nodeTransaction(0), List.of(CRYPTO.validator(0))))
                     .thenAccept(own::add);
         });
 

@@ -36,8 +36,8 @@ import org.tallystick.examples.municipality.families.FamilyOperations.MemberForm
 import org.tallystick.examples.municipality.families.FamilyOperations.NewFamily;
 import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
 import org.tallystick.examples.municipality.families.FamilyOperations.PreparedFamily;
-import org.tallystick.examples.municipality.letters.LetterOperations.LetterLanguage;
 import org.tallystick.examples.municipality.letters.LetterOperations.LetterAddressee;
+import org.tallystick.examples.municipality.letters.LetterOperations.LetterLanguage;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.paper.PaperOperations.IssueCoupons;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;

@@ -93,7 +93,8 @@ public final class PhoneRequests {
         if (!town.isOperator()) {
             return;
         }
-        application.voidWrite(RequestPhone.class, Access.resident().rateLimitPerKey(Town.WRITES_PER_MINUTE), this::file);
+        application.voidWrite(
+                RequestPhone.class, Access.resident().rateLimitPerKey(Town.WRITES_PER_MINUTE), this::file);
         application.read(
                 MyPhoneRequest.class,
                 Access.resident(),

@@ -80,7 +80,8 @@ public final class PayoutsPart {
                 Town.OFFICERS,
                 (wish, request) -> request.prepare(erasing, evidence.erasure(wish.upload())));
         application.write(SettleByHand.class, Town.OFFICERS, settlements::settleByHand);
-        application.voidWrite(DismissBankTask.class, Town.OFFICERS, (wish, request) -> tasks.dismiss(wish.task(), request));
+        application.voidWrite(
+                DismissBankTask.class, Town.OFFICERS, (wish, request) -> tasks.dismiss(wish.task(), request));
         application.write(BookRepayment.class, Town.OFFICERS, claims::repay);
         application.write(WriteOffClaims.class, Town.OFFICERS, claims::writeOff);
         application.write(ChangeFamilyAccount.class, Town.OFFICERS, accounts::change);

@@ -121,7 +121,8 @@ public final class Notary extends RecordContract {
             submitter = indiener
             """;
 
-    private final StateMap<SignedRoot, Notarization> entries = unorderedTable("entries", SignedRoot.class, Notarization.class);
+    private final StateMap<SignedRoot, Notarization> entries =
+            unorderedTable("entries", SignedRoot.class, Notarization.class);
     private final StateMap<Succession, Instant> successions = table("successions", Succession.class, Instant.class);
 
     /** Registers the handler of each call and query. */

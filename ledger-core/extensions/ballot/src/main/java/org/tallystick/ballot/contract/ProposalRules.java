@@ -95,8 +95,10 @@ record ProposalRules(PollTables tables) {
         Seat seat = new Seat(trustee, call.organisation(), context.sender(), call.service());
         Numbered seatKey = new Numbered(call.poll(), trustee);
         if (!tables.seats().get(context, seatKey).equals(Optional.of(seat))) {
-            context.approvals().requireNotSuperseded(
-                    CONSENT, tables.seats().stateKey(seatKey)); // otherwise a replaced service could be reinstated
+            context.approvals()
+                    .requireNotSuperseded(
+                            CONSENT,
+                            tables.seats().stateKey(seatKey)); // otherwise a replaced service could be reinstated
             context.approvals().recordAction(CONSENT, tables.seats().stateKey(seatKey));
         }
         tables.seats().put(context, seatKey, seat);

@@ -137,8 +137,8 @@ class TrusteesOnFourNodesIT {
                 new Election(poll, Sha256.hash(fixed.json()), fixed.key(), terms.protocolQuestions()));
         AccountClient relay = cluster.node(0).account(cluster.accountKey("relay"));
         IntStream.range(0, codes.size())
-                .mapToObj(voter ->
-                        relay.callForOutcome(new Cast(poll, maker.createBallot(codes.get(voter), List.of(List.of(voter % 2))))))
+                .mapToObj(voter -> relay.callForOutcome(
+                        new Cast(poll, maker.createBallot(codes.get(voter), List.of(List.of(voter % 2))))))
                 .toList()
                 .forEach(cast -> cast.join().resultOrThrow());
     }

@@ -69,7 +69,8 @@ record CertificateRules(CertificateTables tables) {
         KeyTerms terms = call.terms();
         requireOrder(context, terms.issuer(), 1);
         CertificateTermsValidator.check(terms, context.timestamp());
-        context.approvals().requireNotSuperseded(THEFT, Bytes.utf8(terms.issuer())); // it may have been stored with the stolen key
+        context.approvals()
+                .requireNotSuperseded(THEFT, Bytes.utf8(terms.issuer())); // it may have been stored with the stolen key
         Point point = new Point(terms.publicKey());
         Optional<Integer> known = tables.numbers().get(context, point);
         if (known.isPresent()) { // otherwise a stolen key could be readmitted under a new number

@@ -6,6 +6,7 @@ import static org.tallystick.contracts.agreement.AgreementChecks.require;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.contract.ApprovalContext;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contracts.agreement.InvoiceRecords.BookPosting;
@@ -271,6 +272,9 @@ record SettlementRules(BookTables tables) {
     }
 
     private static Hash orderOf(CallContext context) {
-        return context.approvals().order().map(ApprovalContext.ApprovedOrder::id).orElse(context.transactionId());
+        return context.approvals()
+                .order()
+                .map(ApprovalContext.ApprovedOrder::id)
+                .orElse(context.transactionId());
     }
 }

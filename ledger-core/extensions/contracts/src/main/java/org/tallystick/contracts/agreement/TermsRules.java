@@ -9,6 +9,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.contract.ApprovalContext;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateReader;
@@ -252,6 +253,9 @@ record TermsRules(
     }
 
     private static Hash orderOf(CallContext context) {
-        return context.approvals().order().map(ApprovalContext.ApprovedOrder::id).orElse(context.transactionId());
+        return context.approvals()
+                .order()
+                .map(ApprovalContext.ApprovedOrder::id)
+                .orElse(context.transactionId());
     }
 }

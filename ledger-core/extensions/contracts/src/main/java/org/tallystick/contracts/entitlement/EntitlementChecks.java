@@ -1,6 +1,7 @@
 package org.tallystick.contracts.entitlement;
 
 import java.time.Instant;
+import org.tallystick.contract.ApprovalContext;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
@@ -39,7 +40,10 @@ final class EntitlementChecks {
 
     /** Returns the id of the calling order, or the transaction id for a governance decision. */
     static Hash orderOf(CallContext context) {
-        return context.approvals().order().map(ApprovalContext.ApprovedOrder::id).orElse(context.transactionId());
+        return context.approvals()
+                .order()
+                .map(ApprovalContext.ApprovedOrder::id)
+                .orElse(context.transactionId());
     }
 
     /** Converts a quantity to cents; reverts if the scheme uses a different measure. */

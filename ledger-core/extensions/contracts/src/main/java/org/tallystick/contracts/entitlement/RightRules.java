@@ -121,8 +121,9 @@ record RightRules(EntitlementTables tables, Authority authority, CardRules cards
         requireSameFamily(context, call.right());
         LetterId id = new LetterId(call.right(), call.parent());
         Optional<Letter> old = tables.letters().get(context, id);
-        context.approvals().requireNotSuperseded(
-                revocationKindOf(call.key()), tables.rights().stateKey(call.right()));
+        context.approvals()
+                .requireNotSuperseded(
+                        revocationKindOf(call.key()), tables.rights().stateKey(call.right()));
         putLetter(context, id, call.key());
         if (old.isPresent()) {
             context.approvals().requireNotSuperseded(LETTER, tables.letters().stateKey(id));
@@ -180,7 +181,8 @@ record RightRules(EntitlementTables tables, Authority authority, CardRules cards
     }
 
     private void deactivate(CallContext context, LetterId id, Letter letter) throws ContractRevert {
-        context.approvals().recordAction(revocationKindOf(letter.key()), tables.rights().stateKey(id.right()));
+        context.approvals()
+                .recordAction(revocationKindOf(letter.key()), tables.rights().stateKey(id.right()));
         if (letter.phone().isPresent()) {
             cards.deactivate(context, letter.phone().get(), CardState.BLOCKED);
         }

@@ -68,7 +68,8 @@ record ShopRules(EntitlementTables tables, Authority authority) {
 
     void reinstate(Reinstate call, CallContext context) throws ContractRevert {
         authority.issuer(context, call.town().name(), Amount.ZERO);
-        context.approvals().requireNotSuperseded(SUSPENSION, tables.shops().stateKey(new ShopId(call.town(), call.shop())));
+        context.approvals()
+                .requireNotSuperseded(SUSPENSION, tables.shops().stateKey(new ShopId(call.town(), call.shop())));
         setSuspended(context, call.town(), call.shop(), false);
     }
 

@@ -139,17 +139,23 @@ final class ServiceTransactions {
     }
 
     private CompletableFuture<List<Object>> submit(List<? extends Call<?>> calls) {
-        return serviceAccount.client().withValidity(VALIDITY).callForOutcome(new CallBatch(calls)).thenApply(result -> {
-            if (result.submitted() instanceof SubmitResult.Final ended
-                    && result.call() instanceof BatchContract.Batch batch) {
-                onCharged.accept(chargeOf(batch, ended.receipt()));
-            }
-            try {
-                BatchContract.Results answers = result.resultOrThrow();
-                return IntStream.range(0, calls.size()).mapToObj(answers::get).toList();
-            } catch (SubmitException e) {
-                throw new LedgerBusyException("a transaction is not known to be final: " + e.getMessage());
-            }
-        });
+        return serviceAccount
+                .client()
+                .withValidity(VALIDITY)
+                .callForOutcome(new CallBatch(calls))
+                .thenApply(result -> {
+                    if (result.submitted() instanceof SubmitResult.Final ended
+                            && result.call() instanceof BatchContract.Batch batch) {
+                        onCharged.accept(chargeOf(batch, ended.receipt()));
+                    }
+                    try {
+                        BatchContract.Results answers = result.resultOrThrow();
+                        return IntStream.range(0, calls.size())
+                                .mapToObj(answers::get)
+                                .toList();
+                    } catch (SubmitException e) {
+                        throw new LedgerBusyException("a transaction is not known to be final: " + e.getMessage());
+                    }
+                });
     }
 }

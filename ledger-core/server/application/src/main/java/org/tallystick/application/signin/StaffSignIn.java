@@ -239,8 +239,10 @@ public final class StaffSignIn {
         application.read(BeginSignIn.class, everyKey, desk::begin);
         application.write(FinishSignIn.class, everyKey.maxConcurrent(MAX_CONCURRENT_SIGN_INS), desk::finish);
         application.voidWrite(SignOut.class, staff, (signOut, request) -> desk.signOut(request.caller()));
-        application.voidWrite(ShutOut.class, supervisors, supervisor.isPresent() ? desk::lockOut : desk::lockOutColleague);
-        application.voidWrite(LetBackIn.class, supervisors, supervisor.isPresent() ? desk::unlock : desk::unlockColleague);
+        application.voidWrite(
+                ShutOut.class, supervisors, supervisor.isPresent() ? desk::lockOut : desk::lockOutColleague);
+        application.voidWrite(
+                LetBackIn.class, supervisors, supervisor.isPresent() ? desk::unlock : desk::unlockColleague);
         application.voidWrite(SubmitVouching.class, staff.rateLimitPerKey(DEVICE_WRITES_PER_MINUTE), desk::vouch);
         application.voidWrite(SubmitConfirmation.class, staff.rateLimitPerKey(DEVICE_WRITES_PER_MINUTE), desk::confirm);
         application.voidWrite(RetireDevice.class, staff.rateLimitPerKey(DEVICE_WRITES_PER_MINUTE), desk::withdraw);

@@ -69,7 +69,8 @@ public final class ReadinessAnnouncer {
 
     private CompletableFuture<Void> announce(Readiness ready) {
         next = ledger.now().plus(RETRY_INTERVAL); // applies if the call fails
-        return sender().call(new GovernanceContract.Ready(ready)).thenAccept(result -> next = ledger.now().plus(RENEWAL_INTERVAL));
+        return sender().call(new GovernanceContract.Ready(ready))
+                .thenAccept(result -> next = ledger.now().plus(RENEWAL_INTERVAL));
     }
 
     /** The organisation's account may not be admitted before the proposal executes; the node's account is exempt. */

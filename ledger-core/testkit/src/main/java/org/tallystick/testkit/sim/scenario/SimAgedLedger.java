@@ -174,7 +174,10 @@ public final class SimAgedLedger implements AutoCloseable {
         Signer next = CRYPTO.account(FIRST_NEW_KEY + 2 * releases);
         AccountsContract.Keys keys = new AccountsContract.Keys(List.of(next.publicKey()), 1, List.of());
         AccountId account = SimClient.accountId(CRYPTO.account(1));
-        await(0, ledger -> ledger.account(account, List.of(accountKey)).callForOutcome(new AccountsContract.ChangeKeys(keys)))
+        await(
+                        0,
+                        ledger -> ledger.account(account, List.of(accountKey))
+                                .callForOutcome(new AccountsContract.ChangeKeys(keys)))
                 .resultOrThrow();
         accountKey = next;
         AccountId governor = SimClient.accountId(governor());

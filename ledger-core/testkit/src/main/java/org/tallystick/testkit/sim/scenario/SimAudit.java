@@ -192,7 +192,10 @@ final class SimAudit {
             for (AccountId owner : workload.accounts()) {
                 long amount = awaitResponse(
                                 machine,
-                                () -> machine.ledger().state().atHeight(height).query(new TokenContract.BalanceOf(asset, owner)))
+                                () -> machine.ledger()
+                                        .state()
+                                        .atHeight(height)
+                                        .query(new TokenContract.BalanceOf(asset, owner)))
                         .units();
                 sum += amount;
                 long expected = balances.getOrDefault(List.of(asset, owner), 0L);

@@ -15,8 +15,8 @@ import org.tallystick.examples.municipality.letters.LetterOperations.BlockLetter
 import org.tallystick.examples.municipality.letters.LetterOperations.DecisionLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.DueLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.FindDueLetters;
-import org.tallystick.examples.municipality.letters.LetterOperations.LetterLanguage;
 import org.tallystick.examples.municipality.letters.LetterOperations.LetterAddressee;
+import org.tallystick.examples.municipality.letters.LetterOperations.LetterLanguage;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.PreparedLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.ReplaceLetter;

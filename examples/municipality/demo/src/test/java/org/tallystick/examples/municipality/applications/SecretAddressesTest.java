@@ -30,8 +30,8 @@ import org.tallystick.examples.municipality.families.FamilyOperations.ShowFamily
 import org.tallystick.examples.municipality.families.ListOperations.Aspect;
 import org.tallystick.examples.municipality.families.ListOperations.ListChange;
 import org.tallystick.examples.municipality.families.ListOperations.PreviewList;
-import org.tallystick.examples.municipality.letters.LetterOperations.LetterLanguage;
 import org.tallystick.examples.municipality.letters.LetterOperations.LetterAddressee;
+import org.tallystick.examples.municipality.letters.LetterOperations.LetterLanguage;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.PreparedLetters;
 import org.tallystick.model.Bytes;

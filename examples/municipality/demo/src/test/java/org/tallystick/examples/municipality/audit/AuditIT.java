@@ -283,10 +283,12 @@ class AuditIT {
         AccountClient relay = ledger.account(town.governorKey(DemoTown.FOUNDATION));
         PrepareOrder prepared = new PrepareOrder(office, "tidy-up", hash, 1, end, -1, end, Optional.empty());
         Prepare prepare = new Prepare(signedBy(0, prepared));
-        assertThatThrownBy(() -> relay.callForOutcome(prepare).join().resultOrThrow()).hasMessageContaining("clerk");
+        assertThatThrownBy(() -> relay.callForOutcome(prepare).join().resultOrThrow())
+                .hasMessageContaining("clerk");
         AccountClient service = ledger.account(town.signer(KitOptions.SERVICE));
         Hash order = service.callForOutcome(prepare).join().resultOrThrow();
-        service.callForOutcome(new Approve(signedBy(1, new ApproveOrder(office, order, hash, -1, end, Optional.empty()))))
+        service.callForOutcome(
+                        new Approve(signedBy(1, new ApproveOrder(office, order, hash, -1, end, Optional.empty()))))
                 .join()
                 .resultOrThrow();
         assertThat(relay.callForOutcome(ApprovalsContract.runsOf(order, steps).get(0))

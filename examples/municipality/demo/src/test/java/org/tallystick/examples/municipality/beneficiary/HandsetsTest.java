@@ -48,8 +48,8 @@ import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.Us
 import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
 import org.tallystick.examples.municipality.harness.TownHarnessLedger;
 import org.tallystick.examples.municipality.letters.LetterOperations.BlockLetter;
-import org.tallystick.examples.municipality.letters.LetterOperations.LetterLanguage;
 import org.tallystick.examples.municipality.letters.LetterOperations.LetterAddressee;
+import org.tallystick.examples.municipality.letters.LetterOperations.LetterLanguage;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.ReplaceLetter;
 import org.tallystick.examples.municipality.requests.RequestOperations.CloseComplaint;

@@ -35,8 +35,8 @@ import org.tallystick.examples.municipality.families.FamilyOperations.EditFamily
 import org.tallystick.examples.municipality.families.FamilyOperations.FamilyForm;
 import org.tallystick.examples.municipality.families.FamilyOperations.MemberForm;
 import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
-import org.tallystick.examples.municipality.letters.LetterOperations.LetterLanguage;
 import org.tallystick.examples.municipality.letters.LetterOperations.LetterAddressee;
+import org.tallystick.examples.municipality.letters.LetterOperations.LetterLanguage;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.PreparedLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.ReplaceLetter;

@@ -34,7 +34,8 @@ abstract class SubjectCases {
                                 new PrepareOrder(office, "erase", Hash.ZERO, 1, end, number, until, Optional.empty())));
         AccountClient admitted = town.ledger().account(town.governorKey(DemoTown.FOUNDATION));
 
-        assertThatThrownBy(() -> admitted.callForOutcome(prepare).join().resultOrThrow()).hasMessageContaining("clerk");
+        assertThatThrownBy(() -> admitted.callForOutcome(prepare).join().resultOrThrow())
+                .hasMessageContaining("clerk");
     }
 
     @Test

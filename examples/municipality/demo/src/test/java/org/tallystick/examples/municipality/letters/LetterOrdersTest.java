@@ -41,8 +41,8 @@ import org.tallystick.examples.municipality.families.FamilyOperations.FamilyForm
 import org.tallystick.examples.municipality.families.FamilyOperations.MemberForm;
 import org.tallystick.examples.municipality.families.FamilyOperations.MoveMember;
 import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
-import org.tallystick.examples.municipality.letters.LetterOperations.LetterLanguage;
 import org.tallystick.examples.municipality.letters.LetterOperations.LetterAddressee;
+import org.tallystick.examples.municipality.letters.LetterOperations.LetterLanguage;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.PreparedLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.ReplaceLetter;

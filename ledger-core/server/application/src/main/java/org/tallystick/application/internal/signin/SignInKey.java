@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallBatch;
+import org.tallystick.api.CallResult;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Secrets;
 import org.tallystick.codec.AccountCodec;
@@ -52,8 +53,10 @@ public final class SignInKey {
     /** Sends transactions concurrently, and returns when all have succeeded. */
     public void send(List<List<Call<?>>> transactions) {
         List<CompletableFuture<?>> sent = transactions.stream()
-                .<CompletableFuture<?>>map(
-                        calls -> account().withValidity(VALIDITY).call(new CallBatch(calls)).thenAccept(CallResult::value))
+                .<CompletableFuture<?>>map(calls -> account()
+                        .withValidity(VALIDITY)
+                        .call(new CallBatch(calls))
+                        .thenAccept(CallResult::value))
                 .toList();
         sent.forEach(CompletableFuture::join);
     }

@@ -66,7 +66,7 @@ export class LedgerError extends Error {
     // These statements only declare types, so absent details do not become properties.
     /** @type {number | undefined} the HTTP status, if a server has responded */
     this.status;
-    /** @type {Outcome | undefined} absent if the error occurred before a transaction was signed */
+    /** @type {Outcome | undefined} absent if the error occurred before a transaction was submitted */
     this.outcome;
     /** @type {Receipt | undefined} the receipt of a reverted transaction */
     this.receipt;

@@ -43,7 +43,8 @@ class EventFeedTest {
         ledger = Town.node(directory).open();
         Town.call(ledger, Town.grant(0, 1, "small"));
         IntStream.rangeClosed(1, LARGE_GRANTS)
-                .mapToObj(order -> ledger.account(Town.FAMILY).callForOutcome(Town.grant(order, order, "x".repeat(3_000))))
+                .mapToObj(order ->
+                        ledger.account(Town.FAMILY).callForOutcome(Town.grant(order, order, "x".repeat(3_000))))
                 .toList()
                 .forEach(call -> call.join().resultOrThrow());
     }
@@ -117,7 +118,8 @@ class EventFeedTest {
     void aFilterThatMatchesNothingReadsFewLargeBlocksInOneTurn(@TempDir Path directory) {
         try (Ledger busy = Town.node(directory).open()) {
             IntStream.range(0, 100)
-                    .mapToObj(order -> busy.account(Town.FAMILY).callForOutcome(Town.grant(order, 1, "x".repeat(3_000))))
+                    .mapToObj(
+                            order -> busy.account(Town.FAMILY).callForOutcome(Town.grant(order, 1, "x".repeat(3_000))))
                     .toList()
                     .forEach(call -> call.join().resultOrThrow());
             Town.call(busy, Town.grant(100, 1, "small"));

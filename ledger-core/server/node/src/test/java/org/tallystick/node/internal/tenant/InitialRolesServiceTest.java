@@ -174,9 +174,7 @@ class InitialRolesServiceTest {
         Grant[] agreed = {grant("usher", FIRST), grant("usher", SECOND)};
         propose(FIRST, ledger.governance().proposal(agreed));
         finish(hostOf(SECOND, FIRST, ledger.now(), agreed));
-        ledger.account(FIRST)
-                .call(new AccessContract.Renounce("usher", ""))
-                .join();
+        ledger.account(FIRST).call(new AccessContract.Renounce("usher", "")).join();
         propose(FIRST, ledger.governance().proposal(agreed));
 
         finish(hostOf(THIRD, FIRST, ledger.now(), agreed));

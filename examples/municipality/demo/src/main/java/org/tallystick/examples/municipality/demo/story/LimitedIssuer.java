@@ -107,8 +107,10 @@ final class LimitedIssuer {
         relay.callForOutcome(new Approve(RawCalls.sign(town, Prepare.class, approve, trainees.get(1))))
                 .join()
                 .resultOrThrow();
-        StepResult result =
-                relay.callForOutcome(ApprovalsContract.runsOf(order, steps).get(0)).join().resultOrThrow();
+        StepResult result = relay.callForOutcome(
+                        ApprovalsContract.runsOf(order, steps).get(0))
+                .join()
+                .resultOrThrow();
         // The first move is within the limit, so a failure there would say nothing about totals.
         result.failure().ifPresent(failure -> {
             throw Operation.rejection(failure.call() > 0 ? failure.code() : "FirstMoveFailed");
