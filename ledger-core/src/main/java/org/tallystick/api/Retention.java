@@ -4,13 +4,11 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.tallystick.model.Bytes;
-import org.tallystick.model.ContractId;
 
 /**
  * Pruning policy for transactions, receipts and historical state. A block is pruned once it exceeds all configured bounds,
  * measured in block time. Headers, certificates, the data that proofs need from old blocks, and the current state are always
- * retained. Historical state can be queried ({@link LedgerState#query(ContractId, Bytes, long)}) for as long as its blocks are
+ * retained. Historical state can be queried ({@link LedgerState#atHeight}) for as long as its blocks are
  * retained.
  *
  * <p>Pruning waits for the node's {@link Projection} and other {@linkplain LedgerOperations#registerConsumer consumers}, up to

@@ -32,7 +32,7 @@ import org.tallystick.support.Experimental;
 
 /**
  * The built-in contract {@code bridge}: an on-chain light client for each other ledger that the governors register. Other
- * contracts use it through {@link org.tallystick.contract.CallContext#accept(Proven, String, String)}.
+ * contracts use it through {@link org.tallystick.contract.CallContext#bridge()}.
  *
  * <p>A client trusts the validators of one epoch, for a trusting period after the last block that it has seen. Every valid
  * proof that is linked to its highest block advances it, so relaying is permissionless and it follows only one branch.

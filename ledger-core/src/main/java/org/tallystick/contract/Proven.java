@@ -7,7 +7,7 @@ import org.tallystick.schema.RecordType;
 
 /**
  * A call field with a cross-chain event and its proof. The values are untrusted until verified with
- * {@link CallContext#accept(Proven, String, String)}.
+ * {@link BridgeContext#accept}.
  *
  * <p>An event with a field {@code Hash destination} is valid only on the ledger with that chain id. Any other event can be
  * accepted on every ledger that tracks the source.

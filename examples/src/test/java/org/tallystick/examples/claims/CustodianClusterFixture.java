@@ -132,14 +132,10 @@ abstract class CustodianClusterFixture {
         List<PublicKey> nodeKeys = custodianKeys();
         Instant until = node(TOWN).now().plus(Duration.ofDays(365));
         DataClass benefits = new DataClass("town", "benefits");
+        controller.call(new SetClass(benefits, 7 * 365, 0, nodeKeys)).join();
         controller
-                .callForOutcome(new SetClass(benefits, 7 * 365, 0, nodeKeys))
-                .join()
-                .resultOrThrow();
-        controller
-                .callForOutcome(new AllowReading(benefits, new ReadGrant("caseworker", "assessment", until)))
-                .join()
-                .resultOrThrow();
+                .call(new AllowReading(benefits, new ReadGrant("caseworker", "assessment", until)))
+                .join();
         long height = node(TOWN).head().height();
         open(NEIGHBOUR);
         open(ARCHIVE);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.CallOutcome;
+import org.tallystick.api.CallResult;
 import org.tallystick.api.ContractRefs;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
@@ -54,9 +54,8 @@ class GuestbookLedgerTest {
                 .contract(new Guestbook())
                 .open()) {
             AccountClient alice = ledger.account(PrivateKey.generate(new SecureRandom()));
-            CallOutcome<Long> written =
-                    alice.callForOutcome(new Guestbook.Write("Hello")).get();
-            long number = written.resultOrThrow();
+            CallResult<Long> written = alice.call(new Guestbook.Write("Hello")).get();
+            long number = written.value();
             List<Guestbook.Entry> entries = ledger.query(new Guestbook.Read(0)).get();
             assertThat(number).isEqualTo(1);
             assertThat(entries).containsExactly(new Guestbook.Entry(alice.id(), "Hello"));
@@ -65,7 +64,7 @@ class GuestbookLedgerTest {
             assertThatExceptionOfType(RevertedException.class)
                     .isThrownBy(again::resultOrThrow)
                     .satisfies(thrown -> assertThat(thrown.reason()).contains(new Guestbook.AlreadyWritten(1)));
-            Receipt receipt = written.receiptOrThrow();
+            Receipt receipt = written.receipt();
             Proof call = ledger.prove(ProofRequest.transaction(receipt.transactionId()))
                     .get()
                     .resultOrThrow();
