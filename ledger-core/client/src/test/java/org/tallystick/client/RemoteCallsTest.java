@@ -121,7 +121,7 @@ class RemoteCallsTest extends RemoteFixture {
         for (int order = 0; order < lies.size(); order++) {
             Consumer<CanonicalWriter> lie = lies.get(order);
             proxy.once("transactions", request -> request.forge(lie));
-            account.call(grant(order)).join();
+            account.callForOutcome(grant(order)).join();
         }
         assertThat(executed(node)).isEqualTo(range(0, lies.size()));
     }

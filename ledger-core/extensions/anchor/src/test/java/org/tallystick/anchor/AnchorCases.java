@@ -75,8 +75,10 @@ final class AnchorCases {
             ledger.ready().join();
             while (ledger.head().height() < SIZE) {
                 ledger.account(key(3))
-                        .call(new TokenContract.Issue("EUR", AccountCodec.idOf(key(3).publicKey()), Amount.of(1)))
-                        .join();
+                        .callForOutcome(
+                                new TokenContract.Issue("EUR", AccountCodec.idOf(key(3).publicKey()), Amount.of(1)))
+                        .join()
+                        .receiptOrThrow();
             }
             return new AnchorCases(ledger).all();
         }

@@ -113,9 +113,9 @@ class AnchorCommandsIT {
     private static Receipt write(int page, String text) {
         return cluster.node(0)
                 .account(cluster.accountKey("author"))
-                .call(new Notebook.WritePage(page, text))
+                .callForOutcome(new Notebook.WritePage(page, text))
                 .join()
-                .receipt();
+                .receiptOrThrow();
     }
 
     private static void anchorUpTo(long height) {

@@ -53,8 +53,9 @@ class ForkCommandIT {
         for (int page = 0; page < pages; page++) {
             cluster.node(0)
                     .account(cluster.accountKey("author"))
-                    .call(new Notebook.WritePage(page, text))
-                    .join();
+                    .callForOutcome(new Notebook.WritePage(page, text))
+                    .join()
+                    .receiptOrThrow();
         }
     }
 

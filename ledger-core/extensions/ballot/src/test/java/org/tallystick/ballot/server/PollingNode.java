@@ -139,9 +139,8 @@ final class PollingNode implements AutoCloseable {
     }
 
     private static void consent(Terms terms, String organisation, AccountClient governor) {
-        governor.callForOutcome(new Consent(terms.poll(), new Poll().hashOf(terms), organisation, governor.id()))
-                .join()
-                .resultOrThrow();
+        governor.call(new Consent(terms.poll(), new Poll().hashOf(terms), organisation, governor.id()))
+                .join();
     }
 
     /** Moves the clock past the end of all polls, and waits for the result of one. */
