@@ -1,153 +1,47 @@
 package org.tallystick.api;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import org.tallystick.codec.MalformedException;
-import org.tallystick.contract.Call;
-import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
-import org.tallystick.contract.Reason;
-import org.tallystick.contract.batch.BatchContract;
-import org.tallystick.model.Bytes;
-import org.tallystick.model.ContractEvent;
-import org.tallystick.model.ContractId;
-import org.tallystick.model.LedgerException;
-import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 
 /**
- * The outcome of a typed call: its return value, events and receipt. Immutable.
+ * A call that is final and has succeeded: its return value, events and receipt. Immutable.
  *
  * @param <R> the call's return type
  */
 public final class CallResult<R> {
-    private final SubmitResult submitted;
-    private final Call<?> call;
-    private final ContractCodec codec;
-    private final ResultDecoder<R> resultDecoder;
-    private final ContractCodecs codecs;
+    private final CallOutcome<R> outcome;
 
-    private interface ResultDecoder<R> {
-        R read(ContractCodec codec, Bytes result) throws MalformedException;
+    CallResult(CallOutcome<R> outcome) {
+        this.outcome = outcome;
     }
 
     /**
-     * Decodes the result of a transaction. {@link AccountClient} does this automatically for the calls it sends.
+     * Returns the contract's return value; null for a {@code Call<Void>}.
      *
-     * @param call the call in the transaction
-     * @param codecs those of the ledger the transaction was submitted to
-     * @throws IllegalArgumentException if no contract on the ledger declares the call
+     * @throws org.tallystick.model.LedgerException if this application's classes cannot decode it. The call has still succeeded.
      */
-    public CallResult(SubmitResult submitted, Call<R> call, ContractCodecs codecs) {
-        this(submitted, call, codecs, (codec, result) -> codec.decodeResult(call, result));
+    public R value() {
+        return outcome.resultOrThrow();
     }
 
-    private CallResult(SubmitResult submitted, Call<?> call, ContractCodecs codecs, ResultDecoder<R> resultDecoder) {
-        this.resultDecoder = resultDecoder;
-        this.submitted = Objects.requireNonNull(submitted, "submitted");
-        this.call = call;
-        this.codec = codecs.codec(call.getClass());
-        this.codecs = codecs;
+    /** Returns the receipt, which has the transaction id, the block height and the fee. */
+    public Receipt receipt() {
+        return outcome.receiptOrThrow();
     }
 
-    /**
-     * Decodes the result of a batch transaction, as {@link AccountClient#callAll} does.
-     *
-     * @param calls the calls in the batch, in order
-     * @param codecs those of the ledger the transaction was submitted to
-     */
-    public static CallResult<BatchContract.Results> ofAll(
-            SubmitResult submitted, List<? extends Call<?>> calls, ContractCodecs codecs) {
-        List<Call<?>> all = List.copyOf(calls);
-        return new CallResult<>(
-                submitted,
-                BatchContract.Batch.of(all, codecs::codec),
-                codecs,
-                (codec, result) -> new BatchContract.Results(all, codecs::codec, result));
-    }
-
-    /** Returns the submission result, with the receipt if the call is final. */
-    public SubmitResult submitted() {
-        return submitted;
-    }
-
-    /** Returns the call, or the {@link BatchContract.Batch} for several calls. */
-    public Call<?> call() {
-        return call;
-    }
-
-    /**
-     * Returns the contract's return value.
-     *
-     * @throws RevertedException when the transaction is final, but the contract reverted or failed
-     * @throws SubmitException when it is not known to be final; {@link SubmitException#result()} says what is known
-     */
-    public R resultOrThrow() {
-        try {
-            if (submitted instanceof SubmitResult.Final ended
-                    && ended.receipt().outcome() instanceof Outcome.Reverted reverted) {
-                throw RevertedException.of(reverted, codec, codecs);
-            }
-            return resultDecoder.read(codec, submitted.resultOrThrow());
-        } catch (MalformedException e) {
-            throw new LedgerException("the result of " + call + " cannot be read: " + e.getMessage(), e);
-        }
-    }
-
-    /** Returns false if the call reverted with the given reason, and otherwise true or throws as {@link #resultOrThrow} does. */
-    boolean succeededUnless(Class<? extends Reason> expected) {
-        if (receiptOrThrow().outcome() instanceof Outcome.Reverted reverted
-                && reverted.contract().equals(codec.id())
-                && reverted.code().equals(expected.getSimpleName())) {
-            return false;
-        }
-        resultOrThrow();
-        return true;
-    }
-
-    /** Returns the receipt, even if the contract reverted; throws as {@link SubmitResult#receiptOrThrow} does. */
-    public Receipt receiptOrThrow() {
-        return submitted.receiptOrThrow();
-    }
-
-    /**
-     * Returns, in order, the emitted events for which this application has record classes; throws as
-     * {@link SubmitResult#receiptOrThrow} does.
-     */
+    /** Returns, in order, the emitted events for which this application has record classes. */
     public List<Event> events() {
-        List<Event> events = new ArrayList<>();
-        for (ContractEvent event : receiptOrThrow().events()) {
-            findCodec(event.contract(), event.name(), codec, codecs).ifPresent(known -> events.add(read(known, event)));
-        }
-        return events;
+        return outcome.events();
     }
 
-    /** Finds the codec that defines an event or reason, preferring the caller's codec. */
-    static Optional<ContractCodec> findCodec(
-            ContractId contract, String name, ContractCodec own, ContractCodecs codecs) {
-        return own.id().equals(contract) && own.defines(name)
-                ? Optional.of(own)
-                : codecs.codec(contract).filter(other -> other.defines(name));
-    }
-
-    static Event read(ContractCodec codec, ContractEvent event) {
-        try {
-            return codec.event(event);
-        } catch (MalformedException e) {
-            throw new LedgerException(
-                    "event " + event.name() + " of " + event.contract() + " cannot be read with the"
-                            + " records that this application has: " + e.getMessage(),
-                    e);
-        }
+    /** Returns this call as an outcome, for code that also handles unsuccessful calls. */
+    public CallOutcome<R> outcome() {
+        return outcome;
     }
 
     @Override
     public String toString() {
-        return call + ": "
-                + (submitted instanceof SubmitResult.Final ended
-                        ? ended.receipt().outcome()
-                        : submitted);
+        return outcome.toString();
     }
 }

@@ -34,7 +34,7 @@ public class BuilderExample {
             AccountClient alice = ledger.account(PrivateKey.generate(new SecureRandom()));
             Hash asset = alice.call(new TokenContract.Issue("EUR", alice.id(), Amount.of(100)))
                     .get()
-                    .resultOrThrow();
+                    .value();
             System.out.println("Block " + ledger.head().height() + " is final and has the new asset " + asset);
         }
     }

@@ -72,8 +72,7 @@ final class TownPair implements AutoCloseable {
             TownHost other = town.equals(delft) ? gouda : delft;
             other.on(other.settlement())
                     .call(new GovernanceContract.Approve(town.account(), proposal))
-                    .get()
-                    .resultOrThrow();
+                    .get();
         }
     }
 
@@ -95,7 +94,7 @@ final class TownPair implements AutoCloseable {
         Checkpoint checkpoint = source.governance().checkpoint();
         Hash id = account.call(new BridgeContract.OfferCheckpoint(checkpoint.toBytes()))
                 .get()
-                .resultOrThrow();
+                .value();
         return new BridgeContract.Register(name, id, source.head().timestamp(), TRUSTING_PERIOD);
     }
 
@@ -109,7 +108,7 @@ final class TownPair implements AutoCloseable {
         return town.on(ledger)
                 .call(new GovernanceContract.Propose(ledger.governance().proposal(calls)))
                 .get()
-                .resultOrThrow();
+                .value();
     }
 
     @Override

@@ -132,11 +132,10 @@ abstract class CustodianClusterFixture {
         List<PublicKey> nodeKeys = custodianKeys();
         Instant until = node(TOWN).now().plus(Duration.ofDays(365));
         DataClass benefits = new DataClass("town", "benefits");
-        controller.call(new SetClass(benefits, 7 * 365, 0, nodeKeys)).join().resultOrThrow();
+        controller.call(new SetClass(benefits, 7 * 365, 0, nodeKeys)).join();
         controller
                 .call(new AllowReading(benefits, new ReadGrant("caseworker", "assessment", until)))
-                .join()
-                .resultOrThrow();
+                .join();
         long height = node(TOWN).head().height();
         open(NEIGHBOUR);
         open(ARCHIVE);
@@ -158,7 +157,7 @@ abstract class CustodianClusterFixture {
     }
 
     <R> R call(PrivateKey sender, Call<R> call) {
-        return node(TOWN).account(sender).call(call).join().resultOrThrow();
+        return node(TOWN).account(sender).callForOutcome(call).join().resultOrThrow();
     }
 
     static Attachment<Bill> bill(int scanBytes) {

@@ -1,6 +1,5 @@
 package org.tallystick.examples.documents;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.tallystick.api.AccountClient;
@@ -39,7 +38,7 @@ final class FeeSnippets {
             Ledger ledger, Signer key, AccountId treasury, Signer treasuryKey, ContractId contract, Bytes call) {
         SignedTransaction asked = ledger.account(key)
                 .sponsoredBy(treasury)
-                .signTransaction(contract, call, Duration.ofMinutes(1))
+                .signTransaction(contract, call)
                 .join();
         SignedTransaction complete = TransactionCodec.sponsor(asked, List.of(treasuryKey));
         return complete;

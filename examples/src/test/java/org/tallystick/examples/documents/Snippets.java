@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.CallBatch;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalBlock;
-import org.tallystick.api.FinalEvent;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
@@ -80,8 +80,8 @@ abstract class Snippets {
 
     abstract void process(FinalBlock block, ChainCursor cursor);
 
-    void resume(Ledger ledger, Hash chainId, long height, Hash hash) {
-        ChainCursor cursor = ChainCursor.after(height, hash).inLedger(chainId);
+    void resume(Ledger ledger, long height, Hash hash) {
+        ChainCursor cursor = ChainCursor.after(height, hash);
         if (cursor.check(ledger).join() == ChainCursor.Status.RESUMABLE) {
             ledger.chain().block(cursor.nextHeight()).join().ifPresent(block -> {
                 cursor.advance(block).ifPresent(next -> process(block, next));
@@ -89,7 +89,7 @@ abstract class Snippets {
         }
     }
 
-    void followEvents(Ledger ledger, FinalEvent.Position from) {
+    void followEvents(Ledger ledger, ChainCursor from) {
         ledger.subscribe(Guestbook.Written.class, from, written -> {
             System.out.println(written.event().number() + " at " + written.at());
         });
@@ -102,7 +102,7 @@ abstract class Snippets {
     long severalCalls(AccountClient account, Hash asset, AccountId shop) throws Exception {
         TokenContract.Transfer pay = new TokenContract.Transfer(asset, shop, Amount.of(30), Bytes.EMPTY);
         Guestbook.Write write = new Guestbook.Write("Paid");
-        long number = account.callAll(pay, write).get().resultOrThrow().of(write);
+        long number = account.call(CallBatch.of(pay, write)).get().value().of(write);
         return number;
     }
 
@@ -111,7 +111,7 @@ abstract class Snippets {
     }
 
     long guestbook(Ledger ledger, AccountClient alice) throws Exception {
-        long number = alice.call(new Guestbook.Write("Hello")).get().resultOrThrow();
+        long number = alice.call(new Guestbook.Write("Hello")).get().value();
         List<Guestbook.Entry> entries = ledger.query(new Guestbook.Read(0)).get();
         System.out.println("Entry " + number + " is the last of " + entries);
         return number;

@@ -55,16 +55,16 @@ class GuestbookLedgerTest {
                 .open()) {
             AccountClient alice = ledger.account(PrivateKey.generate(new SecureRandom()));
             CallResult<Long> written = alice.call(new Guestbook.Write("Hello")).get();
-            long number = written.resultOrThrow();
+            long number = written.value();
             List<Guestbook.Entry> entries = ledger.query(new Guestbook.Read(0)).get();
             assertThat(number).isEqualTo(1);
             assertThat(entries).containsExactly(new Guestbook.Entry(alice.id(), "Hello"));
 
-            var again = alice.call(new Guestbook.Write("Again")).get();
+            var again = alice.callForOutcome(new Guestbook.Write("Again")).get();
             assertThatExceptionOfType(RevertedException.class)
                     .isThrownBy(again::resultOrThrow)
                     .satisfies(thrown -> assertThat(thrown.reason()).contains(new Guestbook.AlreadyWritten(1)));
-            Receipt receipt = written.receiptOrThrow();
+            Receipt receipt = written.receipt();
             Proof call = ledger.prove(ProofRequest.transaction(receipt.transactionId()))
                     .get()
                     .resultOrThrow();

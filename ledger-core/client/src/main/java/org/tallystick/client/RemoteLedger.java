@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.ContractCodecs;
 import org.tallystick.api.FinalEvent;
 import org.tallystick.api.HistoryQuery;
@@ -122,7 +123,7 @@ public final class RemoteLedger implements LedgerClient {
      * its sequence number, or has expired. If no gateway can be reached at all, it is rejected as {@code NOT_RUNNING}.
      */
     @Override
-    public CompletableFuture<SubmitResult> submit(SignedTransaction transaction) {
+    public CompletableFuture<SubmitResult> submitForOutcome(SignedTransaction transaction) {
         return signing.submitSigned(transaction);
     }
 
@@ -209,8 +210,7 @@ public final class RemoteLedger implements LedgerClient {
      * only the transaction id, its place in the chain, and that event.
      */
     @Override
-    public <E extends Event> Subscription subscribe(
-            Class<E> type, FinalEvent.Position from, Consumer<FinalEvent<E>> listener) {
+    public <E extends Event> Subscription subscribe(Class<E> type, ChainCursor from, Consumer<FinalEvent<E>> listener) {
         if (session.isClosed()) {
             throw new LedgerClosedException();
         }

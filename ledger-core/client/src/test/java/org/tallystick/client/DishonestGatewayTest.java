@@ -14,7 +14,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.BlockRef;
-import org.tallystick.api.FinalEvent.Position;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitResult;
@@ -52,7 +52,7 @@ class DishonestGatewayTest extends RemoteFixture {
     private Subscription subscribe(RemoteLedger client) {
         return keep(client.subscribe(
                 Grants.Given.class,
-                Position.START,
+                ChainCursor.START,
                 event -> notes.add(event.event().note())));
     }
 
@@ -82,7 +82,7 @@ class DishonestGatewayTest extends RemoteFixture {
         liar.on("", request -> {});
 
         eventually(() -> assertThat(client.latestBlock().join()).isEqualTo(node.head()));
-        assertThat(client.account(FAMILY).call(grant(1)).join().resultOrThrow()).isOne();
+        assertThat(client.account(FAMILY).call(grant(1)).join().value()).isOne();
         ProofRequest ofValue = ProofRequest.value(TokenContract.ID, Bytes.utf8("key"));
         eventually(() -> assertThat(client.proveAndVerify(ofValue).join().subject())
                 .isEqualTo(node.head().hash()));
@@ -114,7 +114,7 @@ class DishonestGatewayTest extends RemoteFixture {
                         .account(FAMILY)
                         .call(grant(1))
                         .join()
-                        .resultOrThrow())
+                        .value())
                 .isOne();
         assertThat(executed(node)).isEqualTo(range(0, 2));
     }
@@ -126,11 +126,12 @@ class DishonestGatewayTest extends RemoteFixture {
         RemoteLedger client = connect(liar.uri(), second.uri());
 
         assertThat(client.account(FAMILY)
-                        .call(grant(9), Duration.ofSeconds(3))
+                        .withValidity(Duration.ofSeconds(3))
+                        .callForOutcome(grant(9))
                         .join()
                         .submitted())
                 .isNotInstanceOf(SubmitResult.Final.class);
-        assertThat(client.account(FAMILY).call(grant(1)).join().resultOrThrow()).isOne();
+        assertThat(client.account(FAMILY).call(grant(1)).join().value()).isOne();
         assertThat(executed(node)).isEqualTo(range(0, 2));
     }
 
@@ -180,7 +181,7 @@ class DishonestGatewayTest extends RemoteFixture {
                 .until(builder::connect, Objects::nonNull));
         liar.on("", request -> {});
         Subscription forged =
-                client.subscribe(Grants.Given.class, Position.after(FALSE_HEIGHT, Hash.ZERO), event -> {});
+                client.subscribe(Grants.Given.class, ChainCursor.after(FALSE_HEIGHT, Hash.ZERO), event -> {});
 
         assertThat(refusalOf(forged.ended()::join)).hasMessageContainingAll("BEHIND", "from an earlier position");
         subscribe(connect(second.uri()));

@@ -15,8 +15,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.api.CallResult;
-import org.tallystick.api.FinalEvent.Position;
+import org.tallystick.api.CallOutcome;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.node.cluster.ChildJvm;
@@ -62,9 +62,9 @@ class KilledGatewaysIT {
                 Queue<Long> delivered = new ConcurrentLinkedQueue<>();
                 one.subscribe(
                         Grants.Given.class,
-                        Position.START,
+                        ChainCursor.START,
                         event -> delivered.add(Long.valueOf(event.event().note())));
-                List<CompletableFuture<CallResult<Long>>> calls =
+                List<CompletableFuture<CallOutcome<Long>>> calls =
                         new ArrayList<>(RemoteFixture.callInParallel(one, 0, CALLS));
                 calls.addAll(RemoteFixture.callInParallel(other, CALLS, 2 * CALLS));
                 calls.get(CALLS / 4).join();

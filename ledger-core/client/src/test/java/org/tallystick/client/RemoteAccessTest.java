@@ -22,9 +22,10 @@ import javax.net.ssl.TrustManagerFactory;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.BlockRef;
-import org.tallystick.api.CallResult;
+import org.tallystick.api.CallBatch;
+import org.tallystick.api.CallOutcome;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalEvent;
-import org.tallystick.api.FinalEvent.Position;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.TransactionStatus;
@@ -85,11 +86,13 @@ class RemoteAccessTest extends RemoteFixture {
         open(Town.node(directory));
         RemoteLedger client = signIn(first.uri(), FAMILY);
         Call<?> secret = new TokenContract.Issue("EUR", Town.id(FAMILY), Amount.of(5));
-        Receipt foreign =
-                node.account(MUNICIPALITY).callAll(secret, grant(1)).join().receiptOrThrow();
-        Hash own = client.account(FAMILY).call(grant(2)).join().receiptOrThrow().transactionId();
+        Receipt foreign = node.account(MUNICIPALITY)
+                .callForOutcome(CallBatch.of(secret, grant(1)))
+                .join()
+                .receiptOrThrow();
+        Hash own = client.account(FAMILY).call(grant(2)).join().receipt().transactionId();
         BlockingQueue<FinalEvent<Grants.Given>> events = new LinkedBlockingQueue<>();
-        client.subscribe(Grants.Given.class, Position.START, events::add);
+        client.subscribe(Grants.Given.class, ChainCursor.START, events::add);
 
         FinalEvent<Grants.Given> event = events.take();
         assertThat(event.at().index()).isEqualTo(foreign.events().size() - 1).isPositive();
@@ -106,7 +109,7 @@ class RemoteAccessTest extends RemoteFixture {
                 client.prove(ProofRequest.block(1)),
                 client.prove(ProofRequest.value(new Grants().id(), Bytes.utf8("key"))),
                 client.prove(ProofRequest.ledgerValue(Bytes.utf8("key"))),
-                client.subscribe(TokenContract.Issued.class, Position.START, issued -> {})
+                client.subscribe(TokenContract.Issued.class, ChainCursor.START, issued -> {})
                         .ended())) {
             assertThat(refusalOf(denied::join).reason()).isEqualTo("MissingRole");
         }
@@ -147,14 +150,14 @@ class RemoteAccessTest extends RemoteFixture {
         URI address = hidden.uri();
         RemoteLedger client = signIn(address, MUNICIPALITY);
         BlockingQueue<FinalEvent<Grants.Given>> events = new LinkedBlockingQueue<>();
-        client.subscribe(Grants.Given.class, Position.START, events::add);
+        client.subscribe(Grants.Given.class, ChainCursor.START, events::add);
         client.account(FAMILY).call(grant(1)).join();
         assertThat(events.take().event().note()).isEqualTo("1");
 
         node.close();
         port.close();
-        CompletableFuture<CallResult<Long>> duringOutage =
-                client.account(FAMILY).call(grant(2));
+        CompletableFuture<CallOutcome<Long>> duringOutage =
+                client.account(FAMILY).callForOutcome(grant(2));
         HttpPort restarted =
                 keep(HttpPort.listen("127.0.0.1", address.getPort()).open());
         keep(Town.node(directory).service(HttpGateway.on(restarted, "zuidhorn")).open());
@@ -190,7 +193,7 @@ class RemoteAccessTest extends RemoteFixture {
         RemoteLedger client = connect(first.uri());
         RemoteLedger waiting = connect(silent.uri());
         CompletableFuture<Void> delivered = new CompletableFuture<>();
-        client.subscribe(Grants.Given.class, Position.START, event -> delivered.complete(null));
+        client.subscribe(Grants.Given.class, ChainCursor.START, event -> delivered.complete(null));
         resultsOf(callInParallel(client, 0, 20));
         delivered.join();
         CompletableFuture<BlockRef> unanswered = waiting.latestBlock();
@@ -230,7 +233,7 @@ class RemoteAccessTest extends RemoteFixture {
 
         RemoteLedger client =
                 keep(builder(first.uri()).tls(context).signIn(MUNICIPALITY).connect());
-        assertThat(client.account(FAMILY).call(grant(1)).join().resultOrThrow()).isOne();
+        assertThat(client.account(FAMILY).call(grant(1)).join().value()).isOne();
         assertThat(refusalOf(builder(first.uri()).timeout(Duration.ofSeconds(4))::connect))
                 .hasMessageContaining("RemoteLedger.Builder.tls");
     }

@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.ContractRefs;
-import org.tallystick.api.FinalEvent.Position;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.api.Subscription;
@@ -51,7 +51,7 @@ class RemoteFailoverTest extends RemoteFixture {
         FaultyProxy proxy = warmProxy();
         RemoteLedger client =
                 keep(builder(proxy.uri()).timeout(Duration.ofSeconds(3)).connect());
-        client.account(FAMILY).call(grant(1)).join().resultOrThrow();
+        client.account(FAMILY).call(grant(1)).join();
 
         proxy.target = lagging.uri();
         assertThat(refusalOf(client.query(new Grants.Find(1))::join).isRetryable())
@@ -76,13 +76,13 @@ class RemoteFailoverTest extends RemoteFixture {
 
         assertThat(refusalOf(() -> connect(foreign.uri())).reason()).isEqualTo("WRONG_CHAIN");
         assertThat(refusalOf(client.query(new Grants.Find(1))::join).reason()).isEqualTo("WRONG_CHAIN");
-        Subscription subscription = client.subscribe(Grants.Given.class, Position.START, event -> {});
+        Subscription subscription = client.subscribe(Grants.Given.class, ChainCursor.START, event -> {});
         assertThat(refusalOf(subscription.ended()::join).reason()).isEqualTo("WRONG_CHAIN");
         assertThat(connect(foreign.uri(), first.uri())
                         .account(FAMILY)
                         .call(grant(1))
                         .join()
-                        .resultOrThrow())
+                        .value())
                 .isOne();
     }
 
@@ -141,7 +141,7 @@ class RemoteFailoverTest extends RemoteFixture {
         keep(connect(proxy.uri(), second.uri())
                 .subscribe(
                         Grants.Given.class,
-                        Position.START,
+                        ChainCursor.START,
                         event -> orders.add(Long.valueOf(event.event().note()))));
         List<Long> received = new ArrayList<>();
         while (received.size() < 40) {
@@ -163,7 +163,8 @@ class RemoteFailoverTest extends RemoteFixture {
         openPublic();
         HttpGateway cutOff = openAnother(genesis -> genesis);
         Town.call(node, grant(1));
-        Position afterFirst = Position.after(node.head().height(), node.head().hash());
+        ChainCursor afterFirst =
+                ChainCursor.after(node.head().height(), node.head().hash());
         Town.call(node, grant(2));
         RemoteLedger.Builder builder = builder(cutOff.uri(), first.uri());
         AccountClient onOtherBranch = connect(cutOff.uri()).account(FAMILY);
@@ -172,10 +173,10 @@ class RemoteFailoverTest extends RemoteFixture {
         keep(builder.timeout(Duration.ofSeconds(3)).connect())
                 .subscribe(
                         Grants.Given.class,
-                        Position.startOf(2),
+                        ChainCursor.startAt(2),
                         event -> notes.add(event.event().note()));
         assertThat(notes.take()).isEqualTo("2");
-        onOtherBranch.call(new Grants.Withdraw(1)).join();
+        onOtherBranch.callForOutcome(new Grants.Withdraw(1)).join();
         keep(builder.timeout(Duration.ofSeconds(90)).connect())
                 .subscribe(
                         Grants.Given.class,

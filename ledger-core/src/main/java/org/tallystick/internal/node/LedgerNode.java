@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.Health;
 import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.KeyHistory;
@@ -69,13 +70,13 @@ final class LedgerNode implements Ledger {
     }
 
     @Override
-    public CompletableFuture<SubmitResult> submit(SignedTransaction transaction) {
+    public CompletableFuture<SubmitResult> submitForOutcome(SignedTransaction transaction) {
         return lanes.watch(transaction.body(), admit(transaction, Optional.empty()));
     }
 
     /** Not tracked by the lanes: rejecting a forged copy would release the lane of a pending call. */
     @Override
-    public CompletableFuture<SubmitResult> relay(SignedTransaction transaction, String client) {
+    public CompletableFuture<SubmitResult> relayForOutcome(SignedTransaction transaction, String client) {
         return admit(transaction, Optional.of(client));
     }
 

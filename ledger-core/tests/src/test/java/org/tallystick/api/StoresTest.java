@@ -101,9 +101,9 @@ class StoresTest {
 
     @Test
     void aConditionalWriteReportsAConflictButFailsOnAnyOtherRevert() {
-        assertThat(log.appendAt(0, "first").join()).isTrue();
-        assertThat(log.appendAt(0, "again").join()).isFalse();
-        assertReverts(log.as(bob).appendAt(1, "denied"), "NotAWriter");
+        assertThat(log.compareAndAppend(0, "first").join()).isTrue();
+        assertThat(log.compareAndAppend(0, "again").join()).isFalse();
+        assertReverts(log.as(bob).compareAndAppend(1, "denied"), "NotAWriter");
 
         assertThat(store.compareAndSet("k", KeyValueStore.ABSENT, "a").join()).isTrue();
         assertThat(store.compareAndSet("k", KeyValueStore.ABSENT, Bytes.EMPTY).join())
@@ -186,7 +186,7 @@ class StoresTest {
         store.put("a/1", "x".repeat(Content.MAX_BYTES_IN_EVENT + 1)).join();
         List<KeyChanged> seen = new CopyOnWriteArrayList<>();
 
-        Subscription subscription = store.subscribe("a/", FinalEvent.Position.START, at -> seen.add(at.event()));
+        Subscription subscription = store.subscribe("a/", ChainCursor.START, at -> seen.add(at.event()));
         store.delete("a/1").join();
 
         await().atMost(WAIT).until(() -> seen.size() == 3);

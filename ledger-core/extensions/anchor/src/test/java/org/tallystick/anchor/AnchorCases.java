@@ -75,7 +75,8 @@ final class AnchorCases {
             ledger.ready().join();
             while (ledger.head().height() < SIZE) {
                 ledger.account(key(3))
-                        .call(new TokenContract.Issue("EUR", AccountCodec.idOf(key(3).publicKey()), Amount.of(1)))
+                        .callForOutcome(
+                                new TokenContract.Issue("EUR", AccountCodec.idOf(key(3).publicKey()), Amount.of(1)))
                         .join()
                         .receiptOrThrow();
             }

@@ -53,7 +53,7 @@ class ForkCommandIT {
         for (int page = 0; page < pages; page++) {
             cluster.node(0)
                     .account(cluster.accountKey("author"))
-                    .call(new Notebook.WritePage(page, text))
+                    .callForOutcome(new Notebook.WritePage(page, text))
                     .join()
                     .receiptOrThrow();
         }

@@ -191,7 +191,7 @@ class NotaryCommandsIT {
             second.governance()
                     .readiness(Duration.ofMinutes(10))
                     .ifPresent(ready -> second.account(cluster.governorKey(0))
-                            .call(new GovernanceContract.Ready(ready))
+                            .callForOutcome(new GovernanceContract.Ready(ready))
                             .join());
             return second.config().validators().validators().equals(List.of(cluster.validator(1)));
         });
@@ -201,10 +201,11 @@ class NotaryCommandsIT {
     private void pruneAllBlocksSoFar(Ledger node) {
         AccountClient sender = node.account(cluster.accountKey("filler"));
         ContractCodec notary = new Notary().codec();
-        Supplier<Hash> makeBlock = () -> sender.call(notary.id(), notary.encode(new Notary.Notarize(Hash.ZERO)))
-                .join()
-                .receiptOrThrow()
-                .transactionId();
+        Supplier<Hash> makeBlock =
+                () -> sender.callForOutcome(notary.id(), notary.encode(new Notary.Notarize(Hash.ZERO)))
+                        .join()
+                        .receiptOrThrow()
+                        .transactionId();
         ProofRequest ofLastBlock = ProofRequest.transaction(makeBlock.get());
         for (int blocks = 0; node.prove(ofLastBlock).join() instanceof ProofResult.Created; blocks++) {
             assertThat(blocks).isLessThan(4 * (int) Retention.MIN_BLOCKS);

@@ -48,7 +48,7 @@ class ProveCommandTest {
         transaction = ledger.account(cluster.accountKey("author"))
                 .call(new Notebook.WritePage(7, "seventh"))
                 .join()
-                .receiptOrThrow()
+                .receipt()
                 .transactionId();
     }
 
@@ -94,7 +94,7 @@ class ProveCommandTest {
 
         public Bell() {
             super("bell", 1);
-            act(Ring.class, (ring, context) -> {});
+            voidCall(Ring.class, (ring, context) -> {});
         }
     }
 
@@ -105,7 +105,7 @@ class ProveCommandTest {
                 .account(cluster.accountKey("author"))
                 .call(new Bell.Ring(3))
                 .join()
-                .receiptOrThrow()
+                .receipt()
                 .transactionId();
 
         assertThat(prove("bell.proof " + rung.toHex(), Exit.OK)).contains("bell.proof.schemas");

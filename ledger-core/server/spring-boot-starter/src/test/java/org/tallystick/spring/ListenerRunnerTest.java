@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.FinalEvent.Position;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.Ledger;
 import org.tallystick.model.Hash;
 import org.tallystick.node.SettingException;
@@ -37,7 +37,7 @@ class ListenerRunnerTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String NAME = "diary";
     private static final Cursor IN_A_LOST_BLOCK =
-            new Cursor(Position.after(1, Hash.ZERO), Instant.EPOCH, Optional.empty());
+            new Cursor(ChainCursor.after(1, Hash.ZERO), Instant.EPOCH, Optional.empty());
 
     private static Ledger ledger;
     private static long heightOfFirstRing;
@@ -97,10 +97,9 @@ class ListenerRunnerTest {
         InMemoryLedger beans = new InMemoryLedger();
         ledger = beans.inMemoryLedgerBuilder(List.of(new Bell())).open();
         AccountClient account = beans.inMemoryLedgerAccount(ledger);
-        heightOfFirstRing =
-                account.call(new Bell.Ring(1)).join().receiptOrThrow().height();
-        account.call(new Bell.Ring(2)).join().resultOrThrow();
-        account.call(new Bell.Ring(3)).join().resultOrThrow();
+        heightOfFirstRing = account.call(new Bell.Ring(1)).join().receipt().height();
+        account.callForOutcome(new Bell.Ring(2)).join().resultOrThrow();
+        account.callForOutcome(new Bell.Ring(3)).join().resultOrThrow();
     }
 
     @AfterAll
@@ -159,7 +158,7 @@ class ListenerRunnerTest {
     @Test
     void aListenerContinuesAfterItsStoredPosition() {
         Hash block = ledger.chain().blockHash(heightOfFirstRing).join().orElseThrow();
-        cursors.put(NAME, new Cursor(Position.after(heightOfFirstRing, block), Instant.EPOCH, Optional.empty()));
+        cursors.put(NAME, new Cursor(ChainCursor.after(heightOfFirstRing, block), Instant.EPOCH, Optional.empty()));
 
         start("note");
 

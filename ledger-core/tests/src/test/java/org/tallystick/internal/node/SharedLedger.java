@@ -72,16 +72,16 @@ final class SharedLedger implements AutoCloseable {
         /** The reason of {@link Fail}. */
         public record Failed() implements Reason {}
 
-        private final StateMap<Long, Bytes> items = lookup("items", Long.class, Bytes.class);
+        private final StateMap<Long, Bytes> items = unorderedTable("items", Long.class, Bytes.class);
 
         Shelf() {
             super("shelf", 1);
-            act(Put.class, (put, context) -> items.put(context, put.number(), put.data()));
-            act(Take.class, (take, context) -> items.remove(context, take.number()));
-            act(Fail.class, (fail, context) -> {
+            voidCall(Put.class, (put, context) -> items.put(context, put.number(), put.data()));
+            voidCall(Take.class, (take, context) -> items.remove(context, take.number()));
+            voidCall(Fail.class, (fail, context) -> {
                 throw new ContractRevert(new Failed());
             });
-            act(Browse.class, (browse, context) -> {
+            voidCall(Browse.class, (browse, context) -> {
                 for (int i = 0; i < browse.times(); i++) {
                     items.get(context, 0L);
                 }
@@ -99,7 +99,7 @@ final class SharedLedger implements AutoCloseable {
 
         Barrier() {
             super("barrier", 1);
-            act(Pause.class, (pause, context) -> {
+            voidCall(Pause.class, (pause, context) -> {
                 paused.complete(null);
                 resumed.join();
             });
@@ -167,7 +167,8 @@ final class SharedLedger implements AutoCloseable {
     /** The one governor decides on calls. */
     void decide(Call<?>... calls) {
         as(GOVERNOR)
-                .call(new GovernanceContract.Propose(ledger.governance().proposal(calls)))
+                .callForOutcome(
+                        new GovernanceContract.Propose(ledger.governance().proposal(calls)))
                 .join()
                 .resultOrThrow();
     }
@@ -189,7 +190,8 @@ final class SharedLedger implements AutoCloseable {
 
     /** Submits a call once, at a place of the test's choice. */
     CompletableFuture<SubmitResult> submit(int account, int lane, long sequence, Call<?> call) {
-        return ledger.submit(sign(account, lane, sequence, call, Instant.now().plusSeconds(600)));
+        return ledger.submitForOutcome(
+                sign(account, lane, sequence, call, Instant.now().plusSeconds(600)));
     }
 
     /** Keeps the node from making blocks until {@link #resume}. */

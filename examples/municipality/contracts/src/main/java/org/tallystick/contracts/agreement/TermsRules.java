@@ -9,6 +9,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.contract.ApprovalContext;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateReader;
@@ -138,7 +139,7 @@ record TermsRules(
         TermsVersion proposal = requireProposal(context, id, call.hash(), call.by());
         require(proposal.awaits(call.by()), new NoSuchProposal());
         // The other party could propose the same terms again and execute an order that predates the decline.
-        context.requireNotOvertaken(DECLINE, tables.versions().stateKey(id));
+        context.approvals().requireNotSuperseded(DECLINE, tables.versions().stateKey(id));
         if (!call.by().isOutside()) {
             Signatories.requireOffice(
                     context, call.by().name(), proposal.terms().maximum());
@@ -184,7 +185,7 @@ record TermsRules(
         TermsVersion declined = new TermsVersion(
                 proposal.terms(), proposal.hash(), TermsState.DECLINED, proposal.leaving(), proposal.consents());
         tables.versions().put(context, id, declined);
-        context.noteAct(DECLINE, tables.versions().stateKey(id));
+        context.approvals().recordAction(DECLINE, tables.versions().stateKey(id));
         countProposal(context, proposal, -1);
         if (call.version() == 1) {
             putAgreement(context, call.agreement(), TermsState.DECLINED, 0, proposal.terms());
@@ -252,6 +253,9 @@ record TermsRules(
     }
 
     private static Hash orderOf(CallContext context) {
-        return context.order().map(CallContext.ApprovedOrder::id).orElse(context.transactionId());
+        return context.approvals()
+                .order()
+                .map(ApprovalContext.ApprovedOrder::id)
+                .orElse(context.transactionId());
     }
 }

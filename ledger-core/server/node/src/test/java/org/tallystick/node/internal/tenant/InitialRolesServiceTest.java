@@ -105,7 +105,7 @@ class InitialRolesServiceTest {
 
     private static void propose(PrivateKey governor, Proposal proposal) {
         ledger.account(governor)
-                .call(new GovernanceContract.Propose(proposal))
+                .callForOutcome(new GovernanceContract.Propose(proposal))
                 .join()
                 .resultOrThrow();
     }
@@ -174,10 +174,7 @@ class InitialRolesServiceTest {
         Grant[] agreed = {grant("usher", FIRST), grant("usher", SECOND)};
         propose(FIRST, ledger.governance().proposal(agreed));
         finish(hostOf(SECOND, FIRST, ledger.now(), agreed));
-        ledger.account(FIRST)
-                .call(new AccessContract.Renounce("usher", ""))
-                .join()
-                .resultOrThrow();
+        ledger.account(FIRST).call(new AccessContract.Renounce("usher", "")).join();
         propose(FIRST, ledger.governance().proposal(agreed));
 
         finish(hostOf(THIRD, FIRST, ledger.now(), agreed));
