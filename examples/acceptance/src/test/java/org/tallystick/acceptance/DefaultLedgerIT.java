@@ -64,7 +64,7 @@ class DefaultLedgerIT {
         cli("-d", home, "init", "assen");
 
         cli("-d", home, "create", "towns", card, "--out", genesisFile());
-        cli("-d", home, "template", template, card + "=assen.example:30303");
+        cli("-d", home, "tenant", "template", template, card + "=assen.example:30303");
 
         assertIsDefault(GenesisFile.load(genesisFile()));
         assertIsDefault(LedgerTemplate.load(template).genesis("permits", List.of("assen")));

@@ -269,7 +269,7 @@ final class NetworkSetupCommands {
                     : notJoined(settings, genesis, "There is no node here, so none has joined.");
             Hash id = GenesisCodec.chainId(genesis);
             String next = "\nSend " + out + " to all members, and confirm its chain id over a separate channel:\n" + id;
-            return new Reply(Exit.OK, reply.text() + next, reply.json()).with("id", id);
+            return new Reply(Exit.OK, reply.text() + warningIfOpen(genesis) + next, reply.json()).with("id", id);
         }
 
         private Governance governanceOf(List<MemberCard> cards) {
@@ -460,5 +460,14 @@ final class NetworkSetupCommands {
             AtomicFiles.createOwnerOnly(
                     exported, Bytes.utf8(key.toPem(SecretAccess.granted())).toArray(), JdkProvider.random());
         }
+    }
+
+    /** Membership cannot be added to a ledger later, so its creator is told while the file can still be replaced. */
+    static String warningIfOpen(Genesis genesis) {
+        boolean isOpen = !genesis.lists(Genesis.MEMBERS_CONTRACT) && genesis.economy().isEmpty();
+        return isOpen && genesis.governance().isPresent()
+                ? "\nWarning: any account may write, without a quota, and that cannot be changed later."
+                        + " To let only admitted accounts write, start again with --closed."
+                : "";
     }
 }

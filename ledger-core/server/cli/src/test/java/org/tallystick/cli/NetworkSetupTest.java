@@ -33,6 +33,16 @@ class NetworkSetupTest extends Terminal {
     }
 
     @Test
+    void theCreatorOfAnOpenLedgerIsWarnedAndCanStartAgain() {
+        ok("a", "init a");
+
+        assertThat(ok("coordinator", "create towns a/card.json")).contains("start again with --closed");
+        assertThat(ok("a", "tenant template towns.json a/card.json=a:1")).contains("start again with --closed");
+        assertThat(ok("coordinator", "create towns a/card.json --closed --out closed.json"))
+                .doesNotContain("Warning");
+    }
+
+    @Test
     void addressesTravelFromTheCardsToTheSettingsAndDoNotChangeTheChainId() throws Exception {
         ok("a", "init a --address a.example:7000");
         ok("b", "init b --listen 10.0.0.2:7001");

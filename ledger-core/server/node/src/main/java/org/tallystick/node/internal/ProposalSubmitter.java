@@ -10,7 +10,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.CallResult;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.governance.GovernanceContract;
@@ -80,12 +79,12 @@ public final class ProposalSubmitter {
      * @param isDecided asked after each approval; true ends the voting
      * @return the result of each call, by proposal id
      */
-    public Map<Hash, CallResult<?>> voteOnce(Proposal proposal, BooleanSupplier isDecided) {
+    public Map<Hash, CallOutcome<?>> voteOnce(Proposal proposal, BooleanSupplier isDecided) {
         Predicate<OpenProposal> isCopy = open -> isCopy(open, proposal);
         List<OpenProposal> copies = find(isCopy);
-        Map<Hash, CallResult<?>> results = new LinkedHashMap<>();
+        Map<Hash, CallOutcome<?>> results = new LinkedHashMap<>();
         if (copies.isEmpty()) {
-            CallResult<Hash> proposed = propose(proposal);
+            CallOutcome<Hash> proposed = propose(proposal);
             results.put(proposed.resultOrThrow(), proposed);
             copies = find(isCopy.and(open -> !open.approvals().contains(governor.id())));
         }
@@ -127,17 +126,17 @@ public final class ProposalSubmitter {
     }
 
     /** Submits a proposal, which replaces the governor's open one. Blocks. */
-    public CallResult<Hash> propose(Proposal proposal) {
+    public CallOutcome<Hash> propose(Proposal proposal) {
         return call(new GovernanceContract.Propose(proposal));
     }
 
-    private CallResult<?> approve(OpenProposal open) {
+    private CallOutcome<?> approve(OpenProposal open) {
         return call(new GovernanceContract.Approve(open.proposer(), open.id()));
     }
 
     /** An interrupt ends the wait, so that a service can close. */
-    private <R> CallResult<R> call(Call<R> call) {
-        return ServiceFutures.join(governor.call(call), TIMEOUT);
+    private <R> CallOutcome<R> call(Call<R> call) {
+        return ServiceFutures.join(governor.callForOutcome(call), TIMEOUT);
     }
 
     private GovernanceStatus status() {
