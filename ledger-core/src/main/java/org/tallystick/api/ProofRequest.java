@@ -3,42 +3,44 @@ package org.tallystick.api;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.proof.Checkpoint;
+import org.tallystick.support.Experimental;
 
-/**
- * A request for {@link Ledger#prove}.
- *
- * @param subject the claim to prove
- * @param sinceEpoch the epoch that the verifier already trusts, from 0. The proof starts there, so a later checkpoint gives a
- *     shorter proof, and an older block is attested by that epoch's validators. A proof has at most 4,096 epoch transitions, and
- *     about 8 MiB of them. If more lie in between, it has the latest, and the verifier first advances with {@link #epochs()}
- * @param links at most {@link #MAX_LINKS} heights whose block hashes the proof also shows; it is attested at or above all of them
- */
-public record ProofRequest(Subject subject, long sinceEpoch, List<Long> links) {
+/** A request for {@link Ledger#prove}. Immutable. */
+public final class ProofRequest {
     /** The maximum number of links in a request. */
     public static final int MAX_LINKS = 16;
 
+    private final Subject subject;
+    private final long sinceEpoch;
+    private final List<Long> links;
+
     /** Creates a request without links. */
+    @Experimental
     public ProofRequest(Subject subject, long sinceEpoch) {
         this(subject, sinceEpoch, List.of());
     }
 
     /** Rejects null, a negative epoch or height, and too many links. */
-    public ProofRequest {
-        links = links.stream().distinct().sorted().toList();
-        if (links.size() > MAX_LINKS || links.stream().anyMatch(height -> height < 0)) {
+    @Experimental
+    public ProofRequest(Subject subject, long sinceEpoch, List<Long> links) {
+        this.links = links.stream().distinct().sorted().toList();
+        if (this.links.size() > MAX_LINKS || links.stream().anyMatch(height -> height < 0)) {
             throw new IllegalArgumentException("a proof links at most " + MAX_LINKS + " heights, none negative");
         }
-        Objects.requireNonNull(subject, "what");
+        this.subject = Objects.requireNonNull(subject, "subject");
         if (sinceEpoch < 0) {
             throw new IllegalArgumentException("the epoch must not be negative: " + sinceEpoch);
         }
+        this.sinceEpoch = sinceEpoch;
     }
 
     /** A claim that can be proven. */
+    @Experimental
     public sealed interface Subject {
         /** Finality of the block at a height, from 0. */
         record BlockAt(long height) implements Subject {}
@@ -131,14 +133,14 @@ public record ProofRequest(Subject subject, long sinceEpoch, List<Long> links) {
         return new ProofRequest(new Subject.AnswerTo(contract, query), 0);
     }
 
-    /** Requests proof of a ledger-level key's value as of the latest final block; see {@code StateKeys}. */
+    /** Requests proof of a ledger-level key's value as of the latest final block. */
     public static ProofRequest ledgerValue(Bytes key) {
         return new ProofRequest(new Subject.ValueOf("", key), 0);
     }
 
     /**
      * Requests the contract schemas in effect for the block at a height, so that a verifier can decode another proof without
-     * the contract classes. Each schema is stored under {@link org.tallystick.codec.StateKeys#schema(ContractId, int)}.
+     * the contract classes.
      */
     public static ProofRequest schemas(long height, List<ContractId> contracts) {
         return new ProofRequest(new Subject.SchemasAt(height, contracts), 0);
@@ -161,12 +163,19 @@ public record ProofRequest(Subject subject, long sinceEpoch, List<Long> links) {
         return new ProofRequest(new Subject.Epochs(Subject.Epochs.MAX_STEPS), 0);
     }
 
-    /** Returns a copy for a verifier that already trusts the given epoch. */
+    /**
+     * Returns a copy for a verifier that already trusts an epoch, from 0. The proof starts there, so a later checkpoint gives a
+     * shorter proof, and an older block is attested by that epoch's validators. A proof has at most 4,096 epoch transitions, and
+     * about 8 MiB of them. If more lie in between, it has the latest, and the verifier first advances with {@link #epochs()}.
+     */
     public ProofRequest since(long epoch) {
         return new ProofRequest(subject, epoch, links);
     }
 
-    /** Returns a copy that also proves which blocks the chain has at these heights, for a verifier that knows one of them. */
+    /**
+     * Returns a copy that also proves which blocks the chain has at these heights, for a verifier that knows one of them. The proof
+     * is attested at or above all of them. At most {@link #MAX_LINKS}.
+     */
     public ProofRequest linking(long... heights) {
         return new ProofRequest(
                 subject, sinceEpoch, Arrays.stream(heights).boxed().toList());
@@ -176,5 +185,36 @@ public record ProofRequest(Subject subject, long sinceEpoch, List<Long> links) {
     public ProofRequest continuing(Checkpoint trusted) {
         ProofRequest request = since(trusted.config().epoch());
         return trusted.height() == 0 ? request.linking() : request.linking(trusted.height());
+    }
+
+    /** The claim to prove. */
+    @Experimental
+    public Subject subject() {
+        return subject;
+    }
+
+    /** The epoch that the verifier already trusts; see {@link #since}. */
+    public long sinceEpoch() {
+        return sinceEpoch;
+    }
+
+    /** The heights whose block hashes the proof also shows, in ascending order; see {@link #linking}. */
+    public List<Long> links() {
+        return links;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ProofRequest that && subject.equals(that.subject) && sinceEpoch == that.sinceEpoch && links.equals(that.links);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(subject, sinceEpoch, links);
+    }
+
+    @Override
+    public String toString() {
+        return "ProofRequest" + List.of(subject, sinceEpoch, links);
     }
 }

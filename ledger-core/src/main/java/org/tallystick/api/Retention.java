@@ -1,9 +1,11 @@
 package org.tallystick.api;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 
@@ -18,12 +20,9 @@ import org.tallystick.model.ContractId;
  *
  * <p>A node cannot serve pruned blocks to peers: unless one node retains all blocks, new nodes must use snapshot sync.
  *
- * @param blocks the number of recent blocks to retain, at least {@link #MIN_BLOCKS}
- * @param age how long to retain blocks; must be positive
- * @param oldState whether to retain historical state
- * @param consumerGrace the maximum number of expired blocks to retain for consumers, at least 0
+ * <p>Immutable.
  */
-public record Retention(OptionalLong blocks, Optional<Duration> age, boolean oldState, long consumerGrace) {
+public final class Retention {
     /** The default of {@link #consumerGrace}, in blocks. */
     public static final long DEFAULT_CONSUMER_GRACE = 100_000;
 
@@ -36,8 +35,12 @@ public record Retention(OptionalLong blocks, Optional<Duration> age, boolean old
     /** Keeps all blocks and all historical state. */
     public static final Retention ARCHIVE = new Retention(OptionalLong.empty(), Optional.empty(), true);
 
-    /** Checks the bounds. */
-    public Retention {
+    private final OptionalLong blocks;
+    private final Optional<Duration> age;
+    private final boolean oldState;
+    private final long consumerGrace;
+
+    private Retention(OptionalLong blocks, Optional<Duration> age, boolean oldState, long consumerGrace) {
         Objects.requireNonNull(age, "age");
         if (blocks.isPresent() && blocks.getAsLong() < MIN_BLOCKS) {
             throw new IllegalArgumentException(
@@ -49,10 +52,13 @@ public record Retention(OptionalLong blocks, Optional<Duration> age, boolean old
         if (consumerGrace < 0) {
             throw new IllegalArgumentException("the consumer grace must be at least 0 blocks, not " + consumerGrace);
         }
+        this.blocks = blocks;
+        this.age = age;
+        this.oldState = oldState;
+        this.consumerGrace = consumerGrace;
     }
 
-    /** Creates a policy with the default consumer grace. */
-    public Retention(OptionalLong blocks, Optional<Duration> age, boolean oldState) {
+    private Retention(OptionalLong blocks, Optional<Duration> age, boolean oldState) {
         this(blocks, age, oldState, DEFAULT_CONSUMER_GRACE);
     }
 
@@ -79,5 +85,40 @@ public record Retention(OptionalLong blocks, Optional<Duration> age, boolean old
     /** Returns whether pruning of blocks is disabled. */
     public boolean keepsAllBlocks() {
         return blocks.isEmpty() && age.isEmpty();
+    }
+
+    /** The number of recent blocks to retain, at least {@link #MIN_BLOCKS}. */
+    public OptionalLong blocks() {
+        return blocks;
+    }
+
+    /** How long to retain blocks; positive. */
+    public Optional<Duration> age() {
+        return age;
+    }
+
+    /** Whether to retain historical state. */
+    public boolean oldState() {
+        return oldState;
+    }
+
+    /** The maximum number of expired blocks to retain for consumers, at least 0. */
+    public long consumerGrace() {
+        return consumerGrace;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Retention that && blocks.equals(that.blocks) && age.equals(that.age) && oldState == that.oldState && consumerGrace == that.consumerGrace;
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(blocks, age, oldState, consumerGrace);
+    }
+
+    @Override
+    public String toString() {
+        return "Retention" + List.of(blocks, age, oldState, consumerGrace);
     }
 }

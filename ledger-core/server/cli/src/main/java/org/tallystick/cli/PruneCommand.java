@@ -3,6 +3,7 @@ package org.tallystick.cli;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.LedgerOperations;
 import org.tallystick.api.PruneResult;
@@ -51,8 +52,9 @@ final class PruneCommand implements Remote {
         }
         requireConfirmation(settings);
         // An application that embeds the node may retain historical state, which no setting shows.
+        OptionalLong blocks = settings.retention().blocks();
         Retention retention = requested
-                .orElseGet(() -> new Retention(settings.retention().blocks(), Optional.empty(), /* oldState= */ true))
+                .orElseGet(() -> blocks.isPresent() ? Retention.ofBlocks(blocks.getAsLong()) : Retention.ARCHIVE)
                 .withConsumerGrace(settings.retention().consumerGrace());
         try {
             return Optional.of(reply(LedgerStores.prune(settings.storage(), settings.genesis(), retention), settings));

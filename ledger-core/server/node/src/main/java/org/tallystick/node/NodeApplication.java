@@ -19,6 +19,7 @@ import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.crypto.TrustAnchors;
 import org.tallystick.model.Genesis;
 import org.tallystick.projection.SqlProjection;
+import org.tallystick.support.Experimental;
 
 /**
  * Service provider interface for an application that runs inside the standalone node or the Spring Boot starter. The
@@ -143,19 +144,47 @@ public interface NodeApplication {
         Signer signer(String name);
     }
 
-    /**
-     * A node's components before startup.
-     *
-     * @param settings the node's settings, including its directory, genesis and organisation account
-     * @param values the application's settings
-     * @param builder already has the contracts and the projection; the gateway is added afterwards
-     * @param gateway empty unless {@code gateway.listen} is set
-     * @param projection empty if {@code projection} is false
-     */
-    record Setup(
-            NodeSettings settings,
-            Values values,
-            LedgerBuilder builder,
-            Optional<HttpGateway> gateway,
-            Optional<SqlProjection> projection) {}
+    /** A node's components before startup. */
+    final class Setup {
+        private final NodeSettings settings;
+        private final Values values;
+        private final LedgerBuilder builder;
+        private final Optional<HttpGateway> gateway;
+        private final Optional<SqlProjection> projection;
+
+        /** Called by the node, and by tests of an application. */
+        @Experimental
+        public Setup(NodeSettings settings, Values values, LedgerBuilder builder, Optional<HttpGateway> gateway, Optional<SqlProjection> projection) {
+            this.settings = settings;
+            this.values = values;
+            this.builder = builder;
+            this.gateway = gateway;
+            this.projection = projection;
+        }
+
+        /** The node's settings, including its directory, genesis and organisation account. */
+        public NodeSettings settings() {
+            return settings;
+        }
+
+        /** The application's settings. */
+        public Values values() {
+            return values;
+        }
+
+        /** Already has the contracts and the projection; the gateway is added afterwards. */
+        public LedgerBuilder builder() {
+            return builder;
+        }
+
+        /** Empty unless {@code gateway.listen} is set. */
+        public Optional<HttpGateway> gateway() {
+            return gateway;
+        }
+
+        /** Empty if {@code projection} is false. */
+        public Optional<SqlProjection> projection() {
+            return projection;
+        }
+    }
 }

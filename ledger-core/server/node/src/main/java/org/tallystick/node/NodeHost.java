@@ -68,13 +68,47 @@ public final class NodeHost implements AutoCloseable {
         DESTROYING
     }
 
-    /**
-     * Snapshot of a tenant's status.
-     *
-     * @param health present while its ledger is open
-     * @param problem why the last attempt to open, move or destroy it has failed
-     */
-    public record Tenant(String name, Hash chainId, State state, Optional<Health> health, Optional<String> problem) {
+    /** Snapshot of a tenant's status. Immutable. */
+    public static final class Tenant {
+        private final String name;
+        private final Hash chainId;
+        private final State state;
+        private final Optional<Health> health;
+        private final Optional<String> problem;
+
+        private Tenant(String name, Hash chainId, State state, Optional<Health> health, Optional<String> problem) {
+            this.name = name;
+            this.chainId = chainId;
+            this.state = state;
+            this.health = health;
+            this.problem = problem;
+        }
+
+        /** The tenant's name on this host. */
+        public String name() {
+            return name;
+        }
+
+        /** The id of its ledger. */
+        public Hash chainId() {
+            return chainId;
+        }
+
+        /** Where it is in its life cycle. */
+        public State state() {
+            return state;
+        }
+
+        /** Present while its ledger is open. */
+        public Optional<Health> health() {
+            return health;
+        }
+
+        /** Why the last attempt to open, move or destroy it has failed. */
+        public Optional<String> problem() {
+            return problem;
+        }
+
         /** Returns whether the tenant has an error, or cannot finalise calls although it is not suspended. */
         public boolean needsAttention() {
             return problem.isPresent()
