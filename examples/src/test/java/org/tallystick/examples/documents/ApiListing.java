@@ -54,20 +54,32 @@ final class ApiListing {
     /** Returns the listing of the module whose {@code module-info.java} is in a directory. Its first line gives the stability. */
     static String of(Path sources) throws IOException {
         ApiListing listing = new ApiListing();
-        ModuleTree module =
-                parse(List.of(sources.resolve("module-info.java"))).get(0).getModule();
-        listing.line(0, "module " + module.getName() + ": " + stability(module.getAnnotations()));
-        List<String> exported = module.getDirectives().stream()
+        ModuleTree module = descriptor(sources);
+        listing.line(0, "module " + module.getName() + ": " + (isExperimental(module) ? "experimental" : "stable"));
+        for (String name : exportedPackages(module)) {
+            listing.addPackage(name, sources.resolve(name.replace('.', '/')));
+        }
+        return listing.text.toString();
+    }
+
+    /** Parses the {@code module-info.java} in a directory. */
+    static ModuleTree descriptor(Path sources) throws IOException {
+        return parse(List.of(sources.resolve("module-info.java"))).get(0).getModule();
+    }
+
+    /** Returns the packages that a module exports to everybody, sorted. */
+    static List<String> exportedPackages(ModuleTree module) {
+        return module.getDirectives().stream()
                 .filter(ExportsTree.class::isInstance)
                 .map(ExportsTree.class::cast)
                 .filter(export -> export.getModuleNames() == null)
                 .map(export -> export.getPackageName().toString())
                 .sorted()
                 .toList();
-        for (String name : exported) {
-            listing.addPackage(name, sources.resolve(name.replace('.', '/')));
-        }
-        return listing.text.toString();
+    }
+
+    static boolean isExperimental(ModuleTree module) {
+        return marks(module.getAnnotations().stream()).contains(EXPERIMENTAL);
     }
 
     private void addPackage(String name, Path directory) throws IOException {
@@ -195,10 +207,6 @@ final class ApiListing {
                 .filter(LISTED_ANNOTATIONS::contains)
                 .map(name -> "@" + name + " ")
                 .collect(Collectors.joining());
-    }
-
-    private static String stability(List<? extends AnnotationTree> annotations) {
-        return marks(annotations.stream()).contains(EXPERIMENTAL) ? "experimental" : "stable";
     }
 
     private static String parameters(List<? extends VariableTree> parameters) {

@@ -57,9 +57,12 @@ class ExperimentalFeaturesTest {
                 .containsExactlyInAnyOrderElementsOf(listed(Column.SETTINGS, CODE));
     }
 
-    /** The Javadoc of a type does not show the annotations of its package, so each type needs its own. */
+    /**
+     * The Javadoc of a type does not show the annotations of its package, so each type needs its own. {@code StableApiTest} decides
+     * about the types that belong to no listed feature.
+     */
     @Test
-    void theListedJavaApiIsThatWhoseTypesAreAnnotated() throws IOException {
+    void everyTypeOfTheListedJavaApiIsAnnotated() throws IOException {
         Set<String> listed = listed(Column.JAVA_API, CODE);
         Set<String> used = new TreeSet<>();
         for (ApiType type : publicTypes()) {
@@ -67,10 +70,10 @@ class ExperimentalFeaturesTest {
                     .filter(entry -> (type.name() + ".").startsWith(entry + "."))
                     .toList();
             used.addAll(entries);
-            if (!entries.contains("testkit")) {
+            if (!entries.isEmpty() && !entries.contains("testkit")) {
                 assertThat(type.isAnnotated())
                         .as("@Experimental on %s", type.name())
-                        .isEqualTo(!entries.isEmpty());
+                        .isTrue();
             }
         }
 
