@@ -126,6 +126,7 @@
     <jackson2.version>2.21.4</jackson2.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jmh.version>1.37</jmh.version>
+    <jspecify.version>1.0.0</jspecify.version>
     <netty.version>4.2.18.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
     <!-- The libraries are compiled with the oldest, and then run with all later ones of 3 and 4; programs take the newest. -->
@@ -392,6 +393,11 @@
         <groupId>org.ow2.asm</groupId>
         <artifactId>asm</artifactId>
         <version>${asm.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jspecify</groupId>
+        <artifactId>jspecify</artifactId>
+        <version>${jspecify.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

@@ -16,6 +16,11 @@
 
   <dependencies>
     <dependency>
+      <!-- Not optional: the compilers of applications read these annotations in our class files. -->
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
@@ -48,6 +53,7 @@
                     <exclude>*:*:*:*:provided</exclude>
                   </excludes>
                   <includes>
+                    <include>org.jspecify:jspecify</include>
                     <include>org.slf4j:slf4j-api</include>
                   </includes>
                 </bannedDependencies>

@@ -139,6 +139,7 @@
                     <include>com.google.protobuf:protobuf-java</include>
                     <include>software.amazon.cryptools:AmazonCorrettoCryptoProvider</include>
                     <include>org.ow2.asm:asm</include>
+                    <include>org.jspecify:jspecify</include>
                     <include>org.slf4j:slf4j-api</include>
                   </includes>
                 </bannedDependencies>

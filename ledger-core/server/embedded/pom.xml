@@ -104,6 +104,7 @@
                     <include>org.bouncycastle:bcpkix-jdk18on</include>
                     <include>com.google.protobuf:protobuf-java</include>
                     <include>org.ow2.asm:asm</include>
+                    <include>org.jspecify:jspecify</include>
                     <include>org.slf4j:slf4j-api</include>
                   </includes>
                 </bannedDependencies>

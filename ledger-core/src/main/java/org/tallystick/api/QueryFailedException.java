@@ -1,5 +1,6 @@
 package org.tallystick.api;
 
+import org.jspecify.annotations.Nullable;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Outcome;
 
@@ -22,7 +23,7 @@ public final class QueryFailedException extends LedgerException {
      *
      * @param cause null if it is not known
      */
-    public QueryFailedException(String message, Throwable cause) {
+    public QueryFailedException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 }

@@ -1,5 +1,6 @@
 package org.tallystick.codec;
 
+import org.jspecify.annotations.Nullable;
 import org.tallystick.model.SafeText;
 
 /**
@@ -16,7 +17,7 @@ public final class MalformedException extends Exception {
         super(message);
     }
 
-    public MalformedException(String message, Throwable cause) {
+    public MalformedException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 

@@ -40,7 +40,7 @@ public record Genesis(
         List<ContractRef> contracts,
         List<GenesisAccount> accounts,
         Optional<Governance> governance,
-        Optional<Economy> economy) {
+        @Experimental Optional<Economy> economy) {
     /** The governance contract; listed exactly when the ledger has governors. */
     public static final ContractId GOVERNANCE_CONTRACT = new ContractId("governance");
 
@@ -96,6 +96,7 @@ public record Genesis(
     }
 
     /** Checks order and bounds, and copies the lists. */
+    @Experimental
     public Genesis {
         Objects.requireNonNull(validators, "validators");
         Objects.requireNonNull(parameters, "parameters");

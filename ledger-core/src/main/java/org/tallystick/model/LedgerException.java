@@ -1,5 +1,7 @@
 package org.tallystick.model;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Base class of all unchecked exceptions that this library throws or completes futures with, except those for invalid
  * arguments. The message describes the problem and what was expected, in a single line that is {@linkplain SafeText safe} to
@@ -18,7 +20,7 @@ public class LedgerException extends RuntimeException {
     }
 
     /** Creates an exception with a message and a cause. */
-    public LedgerException(String message, Throwable cause) {
+    public LedgerException(String message, @Nullable Throwable cause) {
         super(SafeText.line(message), cause);
     }
 }

@@ -3,6 +3,7 @@ package org.tallystick.model;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.tallystick.support.Experimental;
 
 /**
  * The receipt of an executed transaction. The block's header commits to all receipts, so its certificate proves them.
@@ -25,13 +26,14 @@ public record Receipt(
         long resourcesUsed,
         List<ContractEvent> events,
         Bytes salt,
-        Optional<Fee.Paid> fee) {
+        @Experimental Optional<Fee.Paid> fee) {
     /** The maximum number of events per transaction. */
     public static final int MAX_EVENTS = 64;
 
     /** The size of a salt, in bytes. */
     public static final int SALT_SIZE = 16;
 
+    @Experimental
     public Receipt {
         Objects.requireNonNull(transactionId, "transactionId");
         Objects.requireNonNull(outcome, "outcome");

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.tallystick.internal.text.TextEscaper;
 
 /**
@@ -28,12 +29,12 @@ public final class SafeText {
      *
      * @param text null gives {@code "null"}, as the message of an exception may be null
      */
-    public static String line(String text) {
+    public static String line(@Nullable String text) {
         return TextEscaper.escape(String.valueOf(text), false);
     }
 
     /** Like {@link #line(String)}, but truncates to {@code maxLength} code points and appends {@code ...} if truncated. */
-    public static String line(String text, int maxLength) {
+    public static String line(@Nullable String text, int maxLength) {
         String whole = String.valueOf(text);
         if (whole.codePointCount(0, whole.length()) <= maxLength) {
             return line(whole);
@@ -45,7 +46,7 @@ public final class SafeText {
      * Like {@link #line(String)}, but preserves line feeds. Use it as a final safeguard on a program's entire output. Untrusted
      * parts must first go through {@link #line(String)} or {@link #quote}, or they could inject lines.
      */
-    public static String lines(String text) {
+    public static String lines(@Nullable String text) {
         return TextEscaper.escape(String.valueOf(text), true);
     }
 

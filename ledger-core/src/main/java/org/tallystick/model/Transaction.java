@@ -31,13 +31,14 @@ public record Transaction(
         Bytes call,
         long resourceLimit,
         List<Hash> attachments,
-        Optional<Fee> fee) {
+        @Experimental Optional<Fee> fee) {
     /** The maximum number of attachment commitments per transaction. */
     public static final int MAX_ATTACHMENTS = 64;
 
     /** The highest lane number. */
     public static final int MAX_LANE = 0xFFFF;
 
+    @Experimental
     public Transaction {
         Objects.requireNonNull(chainId, "chainId");
         Objects.requireNonNull(sender, "sender");

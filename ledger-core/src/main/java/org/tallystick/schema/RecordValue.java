@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.tallystick.internal.codec.TimeFields;
 import org.tallystick.model.Amount;
 import org.tallystick.model.SafeText;
@@ -39,12 +40,12 @@ public record RecordValue(RecordType type, List<Object> values) {
      * that it cannot imitate other fields or the surrounding sentence. An {@code Optional} appears as its value or
      * {@code (none)}, and the maximum {@code long} or {@code Amount} as {@code no limit}.
      */
-    public static String show(Object value) {
+    public static String show(@Nullable Object value) {
         return show(value, "en");
     }
 
     /** Like {@link #show(Object)}, but localised for a language such as {@code nl}. */
-    public static String show(Object value, String language) {
+    public static String show(@Nullable Object value, String language) {
         if (Amount.UNLIMITED.equals(value) || (value instanceof Long number && number == Long.MAX_VALUE)) {
             return language.equals("nl") ? "geen limiet" : "no limit";
         } else if (value instanceof RecordValue record) {

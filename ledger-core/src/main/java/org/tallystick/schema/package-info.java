@@ -1,2 +1,5 @@
 /** Contract schemas and the canonical encoding of their records, independent of the declaring Java classes. */
+@NullMarked
 package org.tallystick.schema;
+
+import org.jspecify.annotations.NullMarked;

@@ -26,6 +26,7 @@ import org.tallystick.testkit.architecture.ArchitectureContract;
 /** The direction in which the packages of the core depend on one another. */
 class CoreArchitectureTest extends ArchitectureContract {
     private static final String OURS = "org.tallystick..";
+    private static final String NULLNESS = "org.jspecify.annotations"; // not needed at run time
     private static final String[] PUBLISHED = {
         "org.tallystick.api..",
         "org.tallystick.model..",
@@ -127,7 +128,7 @@ class CoreArchitectureTest extends ArchitectureContract {
                 .that()
                 .resideInAnyPackage(PUBLISHED)
                 .should()
-                .dependOnClassesThat(not(resideInAnyPackage(OURS, "java..", "javax..", "org.slf4j..")))
+                .dependOnClassesThat(not(resideInAnyPackage(OURS, "java..", "javax..", "org.slf4j..", NULLNESS)))
                 .because("what applications and plug-ins see must not drag in a library; wrap it in an internal"
                         + " package"));
     }
@@ -176,7 +177,7 @@ class CoreArchitectureTest extends ArchitectureContract {
                 .resideInAnyPackage(packagesOf("model"))
                 .should()
                 .dependOnClassesThat(not(resideInAnyPackage(packagesOf("model"))
-                        .or(resideInAPackage("java.."))
+                        .or(resideInAnyPackage("java..", NULLNESS))
                         .or(type(Experimental.class))))
                 .because("the model is plain values; logging and I/O belong to those who use it"));
     }

@@ -1,2 +1,5 @@
 /** The round-robin proof-of-authority engine {@code poa}; see {@code ledger-core/docs/reference/consensus-poa.md}. */
+@NullMarked
 package org.tallystick.consensus.poa;
+
+import org.jspecify.annotations.NullMarked;

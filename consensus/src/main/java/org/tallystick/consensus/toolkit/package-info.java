@@ -4,6 +4,8 @@
  * toolkit encodes, signs, verifies, collects, stores and retransmits the messages.
  */
 @Experimental
+@NullMarked
 package org.tallystick.consensus.toolkit;
 
+import org.jspecify.annotations.NullMarked;
 import org.tallystick.support.Experimental;

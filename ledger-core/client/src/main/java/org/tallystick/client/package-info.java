@@ -1,2 +1,5 @@
 /** The remote client. Start with {@link org.tallystick.client.RemoteLedger}; the guide is {@code start/remote-client.md}. */
+@NullMarked
 package org.tallystick.client;
+
+import org.jspecify.annotations.NullMarked;

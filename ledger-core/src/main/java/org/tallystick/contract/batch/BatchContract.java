@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.AlwaysPossible;
@@ -211,7 +212,7 @@ public final class BatchContract extends RecordContract {
         }
 
         /** Returns the result of the call at a zero-based index, or null if it has none. */
-        public Object get(int index) {
+        public @Nullable Object get(int index) {
             return results.get(index);
         }
 

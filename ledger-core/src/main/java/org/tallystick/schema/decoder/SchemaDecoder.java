@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
@@ -69,7 +70,7 @@ public final class SchemaDecoder {
      * @param key the key; null for a single value
      * @param value empty when the key has none
      */
-    public record Entry(Table table, Object key, Optional<Object> value) {}
+    public record Entry(Table table, @Nullable Object key, Optional<Object> value) {}
 
     /** Decodes a transaction's call. */
     public RecordValue call(Bytes call) throws MalformedException {
@@ -86,7 +87,7 @@ public final class SchemaDecoder {
     }
 
     /** Decodes the result of a call or query. */
-    public Object answer(RecordValue call, Bytes answer) throws MalformedException {
+    public @Nullable Object answer(RecordValue call, Bytes answer) throws MalformedException {
         for (Operation operation : Stream.concat(schema.calls().stream(), schema.queries().stream())
                 .toList()) {
             if (operation.type().equals(call.type())) {
@@ -156,7 +157,7 @@ public final class SchemaDecoder {
      * @throws IllegalArgumentException for an unknown table, or a key that does not fit it
      */
     @SuppressWarnings("unchecked")
-    public Bytes encodeKey(String table, Object key) {
+    public Bytes encodeKey(String table, @Nullable Object key) {
         return requireStorable(table, ((ValueCodec<Object>) codec(table(table).key(), "key of " + table)).encode(key));
     }
 

@@ -8,6 +8,8 @@
  * compute the same receipts.
  */
 @Experimental
+@NullMarked
 package org.tallystick.spi.attachments;
 
+import org.jspecify.annotations.NullMarked;
 import org.tallystick.support.Experimental;

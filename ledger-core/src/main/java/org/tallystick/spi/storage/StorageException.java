@@ -3,6 +3,7 @@ package org.tallystick.spi.storage;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.tallystick.model.LedgerException;
 
 /**
@@ -40,7 +41,7 @@ public final class StorageException extends LedgerException {
     private final Kind kind;
 
     /** Creates an exception with a cause. The message should state the remedy. */
-    public StorageException(Kind kind, String message, Throwable cause) {
+    public StorageException(Kind kind, String message, @Nullable Throwable cause) {
         super(message, cause);
         this.kind = kind;
     }
@@ -56,7 +57,7 @@ public final class StorageException extends LedgerException {
     }
 
     /** Returns whether an exception, possibly wrapped by a future, indicates corrupt data. */
-    public static boolean isCorrupt(Throwable thrown) {
+    public static boolean isCorrupt(@Nullable Throwable thrown) {
         Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
         return cause instanceof StorageException e && e.kind() == Kind.CORRUPT;
     }

@@ -1,6 +1,7 @@
 package org.tallystick.spi.storage;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Read access to a ledger store. Thread-safe; methods may block. Argument arrays are not retained, and the caller owns returned
@@ -12,7 +13,7 @@ public interface StoreReader {
      *
      * @throws StorageException of kind IO, CORRUPT or CLOSED
      */
-    byte[] get(ColumnFamily column, byte[] key);
+    byte @Nullable [] get(ColumnFamily column, byte[] key);
 
     /**
      * Visits keys in unsigned lexicographic order until the visitor returns false, from {@code from} (inclusive; empty for the
@@ -21,7 +22,7 @@ public interface StoreReader {
      *
      * @throws StorageException of kind IO, CORRUPT or CLOSED
      */
-    void scan(ColumnFamily column, byte[] from, byte[] to, Visitor visitor);
+    void scan(ColumnFamily column, byte[] from, byte @Nullable [] to, Visitor visitor);
 
     /**
      * A key range.
@@ -30,7 +31,7 @@ public interface StoreReader {
      * @param to the exclusive upper bound, or null for none
      */
     @SuppressWarnings("ArrayRecordComponent") // compared nowhere
-    record Range(byte[] from, byte[] to) {}
+    record Range(byte[] from, byte @Nullable [] to) {}
 
     /**
      * Scans several ranges of a column sequentially, each in ascending order. At a minimum, each range is read from a

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A batch of changes that become visible and durable atomically. Arrays are not copied and must not be modified until the batch
@@ -27,7 +28,7 @@ public final class WriteBatch {
      * @param value the new value, or null to delete the key
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared; avoids copies on the commit path
-    public record Change(ColumnFamily column, byte[] key, byte[] value) {}
+    public record Change(ColumnFamily column, byte[] key, byte @Nullable [] value) {}
 
     private final List<Change> changes = new ArrayList<>();
     private long bytes;

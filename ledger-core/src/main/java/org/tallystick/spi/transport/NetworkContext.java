@@ -5,6 +5,7 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.Experimental;
 
 /**
  * The node identity and connection policy for a transport. The predicates are cheap and thread-safe, and their results may
@@ -25,7 +26,11 @@ public record NetworkContext(
         Predicate<NodeId> admission,
         Predicate<NodeId> essential,
         Predicate<NodeId> member,
-        NodeRuntime runtime) {
+        @Experimental NodeRuntime runtime) {
+    /** Called by the node, and by tests of a transport. */
+    @Experimental
+    public NetworkContext {}
+
     /** Creates a context in which no peer has priority. */
     public NetworkContext(
             Hash chainId, int protocolVersion, PrivateKey nodeKey, Predicate<NodeId> admission, NodeRuntime runtime) {

@@ -1,5 +1,6 @@
 package org.tallystick.spi.transport;
 
+import org.jspecify.annotations.Nullable;
 import org.tallystick.model.LedgerException;
 
 /**
@@ -13,7 +14,7 @@ public final class TransportException extends LedgerException {
     private static final long serialVersionUID = 1L;
 
     /** Creates an exception with a message and a cause. */
-    public TransportException(String message, Throwable cause) {
+    public TransportException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 }

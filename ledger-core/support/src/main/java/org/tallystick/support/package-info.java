@@ -4,4 +4,7 @@
  * <p>Nothing here knows about ledgers, reads a clock or starts a thread: the caller supplies time, randomness and executors, and
  * keeps its own policy.
  */
+@NullMarked
 package org.tallystick.support;
+
+import org.jspecify.annotations.NullMarked;

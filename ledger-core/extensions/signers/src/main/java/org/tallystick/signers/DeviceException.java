@@ -1,5 +1,6 @@
 package org.tallystick.signers;
 
+import org.jspecify.annotations.Nullable;
 import org.tallystick.model.LedgerException;
 
 /**
@@ -19,7 +20,7 @@ public final class DeviceException extends LedgerException {
     }
 
     /** Creates an exception with a message and a cause. */
-    public DeviceException(String message, Throwable cause) {
+    public DeviceException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 }

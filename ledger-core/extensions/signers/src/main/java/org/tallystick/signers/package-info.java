@@ -1,2 +1,5 @@
 /** Signers backed by an HSM or Vault. */
+@NullMarked
 package org.tallystick.signers;
+
+import org.jspecify.annotations.NullMarked;

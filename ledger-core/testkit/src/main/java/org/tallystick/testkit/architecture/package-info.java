@@ -3,6 +3,8 @@
  * library module extends {@link org.tallystick.testkit.architecture.ArchitectureContract}.
  */
 @Experimental
+@NullMarked
 package org.tallystick.testkit.architecture;
 
+import org.jspecify.annotations.NullMarked;
 import org.tallystick.support.Experimental;

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.tallystick.api.Retention;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
@@ -123,7 +124,7 @@ public final class SimChecks implements SimDisk.Observer {
     }
 
     /** The receipt of an acknowledged transaction; null for any other. */
-    public Receipt receiptOf(Hash transaction) {
+    public @Nullable Receipt receiptOf(Hash transaction) {
         return acknowledged.get(transaction);
     }
 

@@ -9,6 +9,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.GenesisCodec;
@@ -296,7 +297,7 @@ public final class SimCluster {
     }
 
     /** Sets a probe for the engines of nodes that start from now on. */
-    public void setProbe(SimProbe listener) {
+    public void setProbe(@Nullable SimProbe listener) {
         probe = listener;
         checks.setProbe(listener);
     }
@@ -307,7 +308,7 @@ public final class SimCluster {
     }
 
     /** The probe, or null. */
-    public SimProbe probe() {
+    public @Nullable SimProbe probe() {
         return probe;
     }
 

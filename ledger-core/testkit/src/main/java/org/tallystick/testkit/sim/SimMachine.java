@@ -3,6 +3,7 @@ package org.tallystick.testkit.sim;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Retention;
 import org.tallystick.proof.Checkpoint;
@@ -94,12 +95,12 @@ public final class SimMachine {
     }
 
     /** The node's runtime, or null when it is down. */
-    public SimRuntime runtime() {
+    public @Nullable SimRuntime runtime() {
         return runtime;
     }
 
     /** The node, or null when it is down or could not be opened. */
-    public Ledger ledger() {
+    public @Nullable Ledger ledger() {
         return ledger;
     }
 

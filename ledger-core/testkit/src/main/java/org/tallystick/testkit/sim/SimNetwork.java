@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
@@ -120,7 +121,7 @@ public final class SimNetwork {
     }
 
     /** Makes a machine lie to syncing peers, across restarts; null ends that. */
-    public void setSyncLie(int machine, SyncLie lie) {
+    public void setSyncLie(int machine, @Nullable SyncLie lie) {
         syncLies[machine] = lie;
     }
 

@@ -3,6 +3,7 @@ package org.tallystick.testkit.sim;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Retention;
 import org.tallystick.crypto.PrivateKey;
@@ -72,5 +73,5 @@ public interface SimNodes {
             SimRuntime runtime,
             SimCrypto crypto,
             Optional<String> behaviour,
-            SimProbe probe) {}
+            @Nullable SimProbe probe) {}
 }

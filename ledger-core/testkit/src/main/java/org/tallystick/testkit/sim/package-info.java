@@ -6,6 +6,8 @@
  * {@link org.tallystick.testkit.sim.SimCluster} for scripted faults.
  */
 @Experimental
+@NullMarked
 package org.tallystick.testkit.sim;
 
+import org.jspecify.annotations.NullMarked;
 import org.tallystick.support.Experimental;

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.ColumnFamily;
@@ -121,7 +122,7 @@ public final class InMemoryStorage implements Storage {
      *
      * @param change maps the current value to the new one; null means absent
      */
-    public synchronized void corrupt(ColumnFamily column, byte[] key, UnaryOperator<byte[]> change) {
+    public synchronized void corrupt(ColumnFamily column, byte[] key, UnaryOperator<byte @Nullable []> change) {
         byte[] value = column(column).get(key, VersionedColumn.LATEST);
         byte[] corruptKeys = change.apply(value == null ? null : value.clone());
         column(column).set(key.clone(), corruptKeys, version, -1);

@@ -3,6 +3,8 @@
  * engine; protocol-aware behaviours are defined next to their engine.
  */
 @Experimental
+@NullMarked
 package org.tallystick.testkit.sim.byzantine;
 
+import org.jspecify.annotations.NullMarked;
 import org.tallystick.support.Experimental;

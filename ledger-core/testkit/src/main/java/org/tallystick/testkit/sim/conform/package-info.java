@@ -3,6 +3,8 @@
  * of short attacks on the bare protocol, with a fake ledger, and a few random scenarios on full nodes.
  */
 @Experimental
+@NullMarked
 package org.tallystick.testkit.sim.conform;
 
+import org.jspecify.annotations.NullMarked;
 import org.tallystick.support.Experimental;

@@ -3,6 +3,8 @@
  * execute in parallel and be reproduced individually.
  */
 @Experimental
+@NullMarked
 package org.tallystick.testkit.sim.explore;
 
+import org.jspecify.annotations.NullMarked;
 import org.tallystick.support.Experimental;

@@ -4,6 +4,8 @@
  * write a class and register it there.
  */
 @Experimental
+@NullMarked
 package org.tallystick.testkit.sim.fault;
 
+import org.jspecify.annotations.NullMarked;
 import org.tallystick.support.Experimental;

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.testkit.SimCrypto;
@@ -110,13 +111,13 @@ public final class SimRun {
     }
 
     /** Runs a scenario, writing every event to a log unless it is null. */
-    public static Result run(Scenario scenario, SimCrypto crypto, SimNodes nodes, Consumer<String> log) {
+    public static Result run(Scenario scenario, SimCrypto crypto, SimNodes nodes, @Nullable Consumer<String> log) {
         return run(scenario, crypto, nodes, log, null);
     }
 
     /** Runs a scenario with an event log and a probe; either may be null. */
     public static Result run(
-            Scenario scenario, SimCrypto crypto, SimNodes nodes, Consumer<String> log, SimProbe probe) {
+            Scenario scenario, SimCrypto crypto, SimNodes nodes, @Nullable Consumer<String> log, @Nullable SimProbe probe) {
         SimRun run = new SimRun(scenario, crypto, nodes);
         run.cluster.trace().logTo(log);
         run.cluster.setProbe(probe);
@@ -138,7 +139,7 @@ public final class SimRun {
      * Starts the nodes and clients of a scenario, and schedules its faults of height 0. The caller then advances the cluster's time.
      * Safety is checked at every step, but there is no recovery phase and no final audit.
      */
-    public static SimCluster start(Scenario scenario, SimCrypto crypto, SimNodes nodes, SimProbe probe) {
+    public static SimCluster start(Scenario scenario, SimCrypto crypto, SimNodes nodes, @Nullable SimProbe probe) {
         SimRun run = new SimRun(scenario, crypto, nodes);
         run.cluster.setProbe(probe);
         run.startLoad();
