@@ -133,14 +133,14 @@ public final class ProofRequest {
         return new ProofRequest(new Subject.AnswerTo(contract, query), 0);
     }
 
-    /** Requests proof of a ledger-level key's value as of the latest final block. */
+    /** Requests proof of a ledger-level key's value as of the latest final block; see {@code StateKeys}. */
     public static ProofRequest ledgerValue(Bytes key) {
         return new ProofRequest(new Subject.ValueOf("", key), 0);
     }
 
     /**
      * Requests the contract schemas in effect for the block at a height, so that a verifier can decode another proof without
-     * the contract classes.
+     * the contract classes. Each schema is stored under {@link org.tallystick.codec.StateKeys#schema(ContractId, int)}.
      */
     public static ProofRequest schemas(long height, List<ContractId> contracts) {
         return new ProofRequest(new Subject.SchemasAt(height, contracts), 0);

@@ -28,7 +28,7 @@ public record RetryPolicy(
         Objects.requireNonNull(sanitizer, "sanitizer");
     }
 
-    /** Returns a policy that reports the first failure, and logs its stack trace {@linkplain Throwables#withoutMessages without messages}. */
+    /** Returns a policy that reports the first failure, and logs its stack trace without messages. */
     public static RetryPolicy of(Backoff backoff, Function<Throwable, String> warning) {
         return new RetryPolicy(backoff, warning, failure -> 0, Throwables::withoutMessages);
     }

@@ -36,7 +36,7 @@ import tools.jackson.databind.ser.Serializers;
  * JsonMapper mapper = JsonMapper.builder().addModule(new TallystickJackson3Module(new Shop())).build();
  * }</pre>
  *
- * <p>It covers the {@linkplain ValueJson#TEXT_TYPES value types}, also as map keys, the records of the API, and the records and
+ * <p>It covers the value types, such as hashes and keys, also as map keys, the records of the API, and the records and
  * sealed interfaces of smart contracts with all their fields. Other types keep their forms, as does a contract's record that has
  * a Jackson annotation or a mix-in. Invalid input throws {@link MismatchedInputException}.
  */
