@@ -148,8 +148,11 @@ module org.tallystick.core {
             org.tallystick.application,
             org.tallystick.cli,
             org.tallystick.gateway,
+            org.tallystick.jackson,
+            org.tallystick.node,
             org.tallystick.projection,
             org.tallystick.relay,
+            org.tallystick.spring,
             org.tallystick.testkit;
     exports org.tallystick.internal.state to
             org.tallystick.testkit;

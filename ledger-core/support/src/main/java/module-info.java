@@ -8,4 +8,19 @@ module org.tallystick.support {
     requires static transitive org.jspecify;
 
     exports org.tallystick.support;
+    exports org.tallystick.support.internal to
+            org.tallystick,
+            org.tallystick.anchor,
+            org.tallystick.application,
+            org.tallystick.attachments,
+            org.tallystick.ballot,
+            org.tallystick.cli,
+            org.tallystick.client,
+            org.tallystick.core,
+            org.tallystick.gateway,
+            org.tallystick.node,
+            org.tallystick.p2p,
+            org.tallystick.projection,
+            org.tallystick.spring,
+            org.tallystick.storage;
 }

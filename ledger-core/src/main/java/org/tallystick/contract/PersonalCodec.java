@@ -15,10 +15,10 @@ import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.schema.Binding;
 import org.tallystick.internal.schema.JsonValueReader;
 import org.tallystick.internal.schema.ValueCodec;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 import org.tallystick.schema.FieldType;
-import org.tallystick.schema.ValueJson;
 
 /**
  * Converts between a {@link Personal} record and its fields. Every field except a {@link Blob} is JSON, so a reader can display

@@ -6,7 +6,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.Provider;
 import org.tallystick.model.LedgerException;
-import org.tallystick.support.ClassLoaders;
+import org.tallystick.support.internal.ClassLoaders;
 
 /** Locates the Amazon Corretto provider on the class path. The instance is used directly, without registering it with the JVM. */
 final class NativeProvider {

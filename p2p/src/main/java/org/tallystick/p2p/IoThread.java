@@ -29,12 +29,12 @@ import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.Backoff;
-import org.tallystick.support.ClassLoaders;
 import org.tallystick.support.LogScope;
 import org.tallystick.support.RetryPolicy;
 import org.tallystick.support.Scheduler;
 import org.tallystick.support.TaskWarnings;
 import org.tallystick.support.ThrottledLogger;
+import org.tallystick.support.internal.ClassLoaders;
 
 /**
  * The single event loop thread that owns all of a port's state and sockets. One thread keeps up with what two cores can verify,

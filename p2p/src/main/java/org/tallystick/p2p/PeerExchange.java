@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.p2p.wire.Wire;
-import org.tallystick.support.KeyedRateLimiter;
-import org.tallystick.support.RateLimit;
+import org.tallystick.support.internal.KeyedRateLimiter;
+import org.tallystick.support.internal.RateLimit;
 
 /**
  * Peer discovery for one ledger: a new peer receives the addresses of connected peers, and they receive its address. Acceptable

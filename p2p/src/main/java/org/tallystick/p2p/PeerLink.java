@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SafeText;
 import org.tallystick.p2p.wire.Wire;
-import org.tallystick.support.RateLimit;
-import org.tallystick.support.RateLimiter;
+import org.tallystick.support.internal.RateLimit;
+import org.tallystick.support.internal.RateLimiter;
 
 /**
  * One TLS connection between two ports. It multiplexes a {@link PeerChannel} for each ledger that both host.

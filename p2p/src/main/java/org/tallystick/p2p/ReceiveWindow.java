@@ -1,7 +1,7 @@
 package org.tallystick.p2p;
 
-import org.tallystick.support.RateLimit;
-import org.tallystick.support.RateLimiter;
+import org.tallystick.support.internal.RateLimit;
+import org.tallystick.support.internal.RateLimiter;
 
 /**
  * The receiving side of a channel's credit-based flow control. A peer may have {@link #SIZE} units outstanding. Backpressure

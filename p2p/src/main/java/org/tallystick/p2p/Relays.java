@@ -10,8 +10,8 @@ import org.tallystick.model.NodeId;
 import org.tallystick.p2p.wire.Wire;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.MessageKind;
-import org.tallystick.support.RateLimit;
-import org.tallystick.support.RateLimiter;
+import org.tallystick.support.internal.RateLimit;
+import org.tallystick.support.internal.RateLimiter;
 
 /**
  * Relays consensus messages to unconnected nodes through one intermediate peer, and acts as a relay for others. Messages above

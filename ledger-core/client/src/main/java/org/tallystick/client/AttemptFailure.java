@@ -16,7 +16,7 @@ import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
-import org.tallystick.support.Throwables;
+import org.tallystick.support.internal.Throwables;
 
 /** Why one gateway has not served one request. Never leaves this package. */
 final class AttemptFailure extends Exception {

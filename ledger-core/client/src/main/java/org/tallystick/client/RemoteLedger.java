@@ -52,7 +52,7 @@ import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.spi.consensus.ConsensusEngine;
-import org.tallystick.support.Throwables;
+import org.tallystick.support.internal.Throwables;
 
 /**
  * A {@link LedgerClient} for an application without a node. It uses a ledger through one or more HTTP gateways.

@@ -27,7 +27,7 @@ import org.tallystick.proof.ProofFetcher;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.proof.VerificationResult.Verified;
 import org.tallystick.spi.consensus.ConsensusEngine;
-import org.tallystick.support.Throwables;
+import org.tallystick.support.internal.Throwables;
 
 /**
  * Fetches proofs and verifies them, starting from the pinned genesis or checkpoint. All verified proofs are on one branch, so

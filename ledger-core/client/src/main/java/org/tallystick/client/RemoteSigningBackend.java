@@ -31,7 +31,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
-import org.tallystick.support.Throwables;
+import org.tallystick.support.internal.Throwables;
 
 /** Lets the core's account client sign for a ledger behind gateways. Thread-safe. */
 final class RemoteSigningBackend implements SigningBackend {

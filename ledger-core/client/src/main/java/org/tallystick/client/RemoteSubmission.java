@@ -19,7 +19,7 @@ import org.tallystick.model.SignedTransaction;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.Proof;
 import org.tallystick.support.Backoff;
-import org.tallystick.support.Throwables;
+import org.tallystick.support.internal.Throwables;
 
 /**
  * Submits one transaction until its outcome is known. It only ever resends the same bytes, which is always safe.

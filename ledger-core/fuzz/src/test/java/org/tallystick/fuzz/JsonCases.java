@@ -20,6 +20,7 @@ import org.tallystick.internal.codec.GenesisJson;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.schema.JsonValueReader;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
@@ -28,7 +29,6 @@ import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
-import org.tallystick.schema.ValueJson;
 import org.tallystick.schema.decoder.SchemaDecoder;
 
 /** The JSON parser, and the documents that come from others: a genesis, a member's card, schemas, values and forms. */

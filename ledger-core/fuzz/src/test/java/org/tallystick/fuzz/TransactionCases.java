@@ -27,6 +27,7 @@ import org.tallystick.internal.policy.LedgerPolicies;
 import org.tallystick.internal.schema.Binding;
 import org.tallystick.internal.schema.JsonValueReader;
 import org.tallystick.internal.schema.ValueCodec;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -37,7 +38,6 @@ import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordValue;
-import org.tallystick.schema.ValueJson;
 import org.tallystick.schema.decoder.SchemaDecoder;
 import org.tallystick.testkit.SimCrypto;
 

@@ -20,7 +20,7 @@ import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.Backoff;
 import org.tallystick.support.RetryPolicy;
 import org.tallystick.support.TaskWarnings;
-import org.tallystick.support.Throwables;
+import org.tallystick.support.internal.Throwables;
 
 /**
  * The governance work of an embedded node, on one thread. It advances the application's goals in the order of their submission,

@@ -20,9 +20,9 @@ import java.util.stream.Stream;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Blob;
 import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.schema.FieldType.Basic;
-import org.tallystick.schema.ValueJson;
 
 /**
  * Converts Java records to and from JSON by reflection, in the format that {@link ValueJson} defines for schema values. It also

@@ -26,10 +26,10 @@ import org.tallystick.contract.Deposit;
 import org.tallystick.internal.binding.RecordShape.Limits;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 import org.tallystick.schema.FieldType.Basic;
-import org.tallystick.schema.ValueJson;
 
 /**
  * The deserialiser of {@link RecordBinder}. Errors name the declared field and its constraint, and never include the input.

@@ -11,10 +11,10 @@ import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.schema.Binding;
 import org.tallystick.internal.schema.JsonValueReader;
 import org.tallystick.internal.schema.ValueCodec;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
-import org.tallystick.schema.ValueJson;
 
 /**
  * Parses user input into attachment fields and validates them against the schema. Exceptions name the field and its type, but

@@ -28,8 +28,8 @@ import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.MessageKind;
-import org.tallystick.support.KeyedRateLimiter;
-import org.tallystick.support.RateLimit;
+import org.tallystick.support.internal.KeyedRateLimiter;
+import org.tallystick.support.internal.RateLimit;
 
 /**
  * Reconstructs compact messages from the mempool, and requests missing transactions from the sender. Thread-safe.

@@ -3,8 +3,8 @@ package org.tallystick.internal.engine;
 import java.util.Comparator;
 import java.util.concurrent.Executor;
 import org.tallystick.model.NodeId;
-import org.tallystick.support.FairQueue;
-import org.tallystick.support.FairQueue.KeyBacklog;
+import org.tallystick.support.internal.FairQueue;
+import org.tallystick.support.internal.FairQueue.KeyBacklog;
 
 /**
  * Processes peer messages from a {@link FairQueue}, one at a time. On overflow, the newest message of the peer with the largest

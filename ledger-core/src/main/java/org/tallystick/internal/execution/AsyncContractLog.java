@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.internal.limiter.LogBuffer;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.SafeText;
-import org.tallystick.support.RateLimit;
-import org.tallystick.support.RateLimiter;
+import org.tallystick.support.internal.RateLimit;
+import org.tallystick.support.internal.RateLimiter;
 
 /**
  * Passes the lines of contracts to SLF4J on another thread, so that a slow or failing backend cannot affect the ledger. Lines are

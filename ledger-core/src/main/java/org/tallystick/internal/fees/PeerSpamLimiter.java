@@ -4,8 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.model.NodeId;
-import org.tallystick.support.RateLimit;
-import org.tallystick.support.RateLimiter;
+import org.tallystick.support.internal.RateLimit;
+import org.tallystick.support.internal.RateLimiter;
 
 /**
  * Per-peer rate limiter for invalid transactions on a permissionless network: mutes peers that send transactions which no block

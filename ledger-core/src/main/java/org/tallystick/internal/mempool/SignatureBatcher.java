@@ -10,7 +10,7 @@ import org.tallystick.api.Rejection;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.codec.TransactionDecoder;
 import org.tallystick.model.Hash;
-import org.tallystick.support.FairQueue;
+import org.tallystick.support.internal.FairQueue;
 
 /**
  * Verifies signatures in batches on the worker threads, since a single verification costs twice as much (natural batching).

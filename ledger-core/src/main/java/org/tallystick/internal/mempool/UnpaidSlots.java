@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.contract.Payer;
 import org.tallystick.model.AccountId;
-import org.tallystick.support.KeyedRateLimiter;
-import org.tallystick.support.RateLimit;
-import org.tallystick.support.RateLimiter;
+import org.tallystick.support.internal.KeyedRateLimiter;
+import org.tallystick.support.internal.RateLimit;
+import org.tallystick.support.internal.RateLimiter;
 
 /**
  * Leaky bucket for the slots of verified transactions that left the mempool without becoming final. No quota pays for their

@@ -17,7 +17,7 @@ import org.tallystick.support.Backoff;
 import org.tallystick.support.RetryPolicy;
 import org.tallystick.support.TaskWarnings;
 import org.tallystick.support.ThrottledLogger;
-import org.tallystick.support.Throwables;
+import org.tallystick.support.internal.Throwables;
 
 /** Polls a node's health on behalf of the application, until the runtime is closed. */
 record HealthWatch(

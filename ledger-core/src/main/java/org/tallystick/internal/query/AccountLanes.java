@@ -15,7 +15,7 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Fee;
 import org.tallystick.model.Transaction;
-import org.tallystick.support.Throwables;
+import org.tallystick.support.internal.Throwables;
 
 /**
  * Nonce manager: allocates lanes and sequence numbers for all accounts that one ledger instance signs for. A lane carries one

@@ -13,7 +13,6 @@ import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
-import org.tallystick.schema.ValueJson;
 
 /** Reads values from JSON in the format that {@link ValueJson} writes. */
 public final class JsonValueReader {

@@ -3,9 +3,9 @@ package org.tallystick.internal.sync;
 import java.util.Comparator;
 import java.util.concurrent.Executor;
 import org.tallystick.model.NodeId;
-import org.tallystick.support.CapacityPool;
-import org.tallystick.support.FairQueue;
-import org.tallystick.support.FairQueue.KeyBacklog;
+import org.tallystick.support.internal.CapacityPool;
+import org.tallystick.support.internal.FairQueue;
+import org.tallystick.support.internal.FairQueue.KeyBacklog;
 
 /**
  * Fair queue of peer messages for a single thread. Only a few messages per peer are submitted to that thread at a time, so a

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.runtime.NodeRuntime;
-import org.tallystick.support.CapacityPool;
-import org.tallystick.support.RateLimit;
-import org.tallystick.support.RateLimiter;
+import org.tallystick.support.internal.CapacityPool;
+import org.tallystick.support.internal.RateLimit;
+import org.tallystick.support.internal.RateLimiter;
 
 /**
  * Fair, rate-limited scheduler for peer requests on one thread. After a five-second burst, it serves for at most a quarter of

@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.Bytes;
 import org.tallystick.schema.FieldType.Basic;
-import org.tallystick.schema.ValueJson;
 
 /** Dates, months, durations and decimals, against the vectors that the JavaScript client is tested with too. */
 class FieldVectorsTest {

@@ -24,7 +24,6 @@ import org.tallystick.model.ContractEvent;
 import org.tallystick.model.MaxItems;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordType;
-import org.tallystick.schema.ValueJson;
 
 /** Sets, maps, UUIDs and added fields, against the vectors that the JavaScript client is tested with too. */
 class RecordVectorsTest {

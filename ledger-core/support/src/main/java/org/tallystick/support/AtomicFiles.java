@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.tallystick.support.internal.Interrupts;
 
 /**
  * Atomic, durable and owner-only file operations. Unless stated otherwise, a change is on disk when its method returns.

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.tallystick.support.internal.Throwables;
 
 /**
  * Applies a {@link RetryPolicy} to the outcomes of repeated work. Each {@link BackgroundTask} has one. Use one directly for each

@@ -4,6 +4,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
+import org.tallystick.support.internal.Throwables;
 
 /**
  * How long a background task waits after a failure, and how the failure is reported. No policy stops the retries. The functions

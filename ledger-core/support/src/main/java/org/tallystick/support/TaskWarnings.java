@@ -7,6 +7,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.support.internal.Throwables;
 
 /**
  * Collects the health warnings of a component's background work: those of its {@link BackgroundTask}s, and one for exceptions

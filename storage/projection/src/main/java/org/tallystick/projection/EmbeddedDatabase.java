@@ -20,8 +20,8 @@ import org.h2.jdbcx.JdbcDataSource;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 import org.tallystick.support.AtomicFiles;
-import org.tallystick.support.Interrupts;
 import org.tallystick.support.ThrottledLogger;
+import org.tallystick.support.internal.Interrupts;
 
 /**
  * The embedded H2 database in a node's directory, with crash recovery. A separate class, so that H2 remains optional.

@@ -22,13 +22,13 @@ import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.schema.Binding;
 import org.tallystick.internal.schema.JsonValueReader;
 import org.tallystick.internal.schema.ValueCodec;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Decimal;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
-import org.tallystick.schema.ValueJson;
 
 /**
  * Maps a table or event field to a column. Nested records are flattened, and a collection becomes one JSON column. A SQL timestamp

@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.tallystick.fixtures.Town;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -25,7 +26,6 @@ import org.tallystick.schema.FieldType;
 import org.tallystick.schema.FieldType.Basic;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
-import org.tallystick.schema.ValueJson;
 
 /** Types and values that a schema allows, with a taste for those that databases dislike. */
 final class RandomSchemas {

@@ -28,6 +28,7 @@ import org.tallystick.api.Projection.Selection;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.schema.Binding;
 import org.tallystick.internal.schema.ValueCodec;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -37,7 +38,6 @@ import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
-import org.tallystick.schema.ValueJson;
 import org.tallystick.schema.decoder.SchemaDecoder;
 
 /** Writes random rows of a table, then compares what filters and orders give with a model in memory. */

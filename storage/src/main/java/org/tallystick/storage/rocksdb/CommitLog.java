@@ -12,7 +12,7 @@ import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.tallystick.support.AtomicFiles;
-import org.tallystick.support.Interrupts;
+import org.tallystick.support.internal.Interrupts;
 
 /**
  * The write-ahead log of the commits that RocksDB does not have yet. The file is overwritten from its start after each write to

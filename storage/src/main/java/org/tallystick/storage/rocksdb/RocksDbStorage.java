@@ -16,7 +16,7 @@ import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.storage.internal.DirectoryLock;
 import org.tallystick.support.AtomicFiles;
-import org.tallystick.support.Interrupts;
+import org.tallystick.support.internal.Interrupts;
 
 /**
  * RocksDB storage backend. Stores the ledger under {@code db} and the vote journal under {@code votes} in one directory. It

@@ -10,8 +10,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.VoteJournal;
 import org.tallystick.support.AtomicFiles;
-import org.tallystick.support.Interrupts;
 import org.tallystick.support.ThrottledLogger;
+import org.tallystick.support.internal.Interrupts;
 
 /**
  * The vote journal: a write-ahead log of append-only segment files in a dedicated directory. Each append is one {@link Frame},

@@ -15,8 +15,8 @@ import org.tallystick.internal.crypto.AesGcm;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.support.AtomicFiles;
-import org.tallystick.support.Interrupts;
 import org.tallystick.support.ThrottledLogger;
+import org.tallystick.support.internal.Interrupts;
 
 /**
  * Marker file that detects a lost or stale database. It records that a store exists and how often it has been opened; the

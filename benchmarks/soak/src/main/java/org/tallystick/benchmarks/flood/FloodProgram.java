@@ -26,6 +26,7 @@ import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Fee;
@@ -35,7 +36,6 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
-import org.tallystick.schema.ValueJson;
 import org.tallystick.testkit.TokenCalls;
 
 /**

@@ -39,6 +39,7 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.gateway.AccessToken;
 import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -48,7 +49,6 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.node.cluster.LocalCluster;
-import org.tallystick.schema.ValueJson;
 
 /** In-process validators on RocksDB and real sockets, with 200 clients that send transfers to the first validator. */
 final class TransferNodes implements AutoCloseable {

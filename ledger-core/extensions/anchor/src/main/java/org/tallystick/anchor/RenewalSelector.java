@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.tallystick.anchor.contract.Anchors.Engagement;
 import org.tallystick.anchor.contract.Anchors.Entry;
 import org.tallystick.model.AccountId;
-import org.tallystick.support.FairQueue;
+import org.tallystick.support.internal.FairQueue;
 
 /**
  * Selects the renewals that a set of receipts needs. For each expiring time stamp it takes, per witness, the timely renewal

@@ -43,8 +43,8 @@ import org.tallystick.contract.group.Group;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.SafeText;
-import org.tallystick.support.CapacityPool;
-import org.tallystick.support.FairQueue;
+import org.tallystick.support.internal.CapacityPool;
+import org.tallystick.support.internal.FairQueue;
 
 /**
  * Admission control for ballots. Runs the cheapest checks first: size, list, time, signature, then proofs. Thread-safe.

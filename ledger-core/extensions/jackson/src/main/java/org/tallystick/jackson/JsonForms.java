@@ -16,6 +16,7 @@ import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
 import org.tallystick.internal.binding.RecordBinder;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
@@ -23,7 +24,6 @@ import org.tallystick.model.NodeId;
 import org.tallystick.proof.KeyValueProof;
 import org.tallystick.proof.LogEntryProof;
 import org.tallystick.proof.Proof;
-import org.tallystick.schema.ValueJson;
 
 /**
  * Converts the ledger's types to and from plain values: maps, lists, strings, numbers, booleans and null. The forms are those of

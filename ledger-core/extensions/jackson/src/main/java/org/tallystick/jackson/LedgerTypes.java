@@ -14,9 +14,9 @@ import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.Statement;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.proof.KeyValueProof;
 import org.tallystick.proof.LogEntryProof;
-import org.tallystick.schema.ValueJson;
 
 /**
  * Tells the ledger's types from those of the application and the JDK, which keep Jackson's forms.

@@ -37,6 +37,7 @@ import org.tallystick.contract.store.LogContract;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.Town;
 import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -53,7 +54,6 @@ import org.tallystick.proof.KeyValueProof;
 import org.tallystick.proof.LogEntryProof;
 import org.tallystick.proof.Proof;
 import org.tallystick.schema.RecordValue;
-import org.tallystick.schema.ValueJson;
 import org.tallystick.schema.decoder.SchemaDecoder;
 
 /** What holds with either version of Jackson. */

@@ -16,7 +16,7 @@ import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.support.ThrottledLogger;
-import org.tallystick.support.Throwables;
+import org.tallystick.support.internal.Throwables;
 
 /**
  * Collects the work that waits for a staff member: colleagues' orders to approve, and the tasks of the sources registered with

@@ -26,10 +26,10 @@ import org.tallystick.contract.Blob;
 import org.tallystick.contract.attachments.AttachmentRecords.AllowReading;
 import org.tallystick.contract.attachments.AttachmentRecords.ReadGrant;
 import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.schema.ValueJson;
 
 /**
  * A club shares dossiers with a rival whose node is not a custodian. The club's auditor, whose node is a custodian, cannot read

@@ -19,6 +19,7 @@ import org.tallystick.contract.Deposit.DepositTerms;
 import org.tallystick.contract.PersonalCodec.Part;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.contract.PersonalParts;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -26,7 +27,6 @@ import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.ContractSchema.PersonalRecord;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
-import org.tallystick.schema.ValueJson;
 
 /**
  * Deposits the personal records in a call's arguments, such as {@code bill.child=Saartje bill.scan=scan.pdf}, and replaces

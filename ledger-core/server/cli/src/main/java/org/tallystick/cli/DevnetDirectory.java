@@ -31,9 +31,9 @@ import org.tallystick.model.Genesis;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingsFile;
-import org.tallystick.node.cluster.PortReservations;
 import org.tallystick.node.internal.EngineJarFiles;
 import org.tallystick.node.internal.MemberCard;
+import org.tallystick.node.internal.PortReservations;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.support.AtomicFiles;
 

@@ -14,9 +14,9 @@ import org.tallystick.contract.registry.Versions;
 import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Hash;
-import org.tallystick.schema.ValueJson;
 
 /**
  * The on-chain settings of a contract version, used to package a jar unless {@code --set} overrides them. The CLI requests them

@@ -25,6 +25,7 @@ import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.ContractEvent;
@@ -38,7 +39,6 @@ import org.tallystick.model.Validator;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.schema.RecordValue;
-import org.tallystick.schema.ValueJson;
 import org.tallystick.schema.decoder.SchemaDecoder;
 import picocli.CommandLine.Option;
 

@@ -26,10 +26,10 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.Town;
 import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Transaction;
-import org.tallystick.schema.ValueJson;
 
 @Tag("slow")
 class GatewayLimitsTest extends GatewayFixture {

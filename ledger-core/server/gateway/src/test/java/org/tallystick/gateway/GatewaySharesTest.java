@@ -42,12 +42,12 @@ import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Transaction;
-import org.tallystick.schema.ValueJson;
 
 /** No client can starve the others, and all capacity is released. */
 @Tag("slow")

@@ -9,11 +9,11 @@ import java.util.regex.Pattern;
 import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.gateway.bootstrap.HttpPort;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.p2p.PeerPort;
 import org.tallystick.schema.FieldType;
-import org.tallystick.schema.ValueJson;
 
 /** Builds transports, gateways and shared host ports from the settings, without opening them. */
 record NetworkSettings(NodeSettings settings) {

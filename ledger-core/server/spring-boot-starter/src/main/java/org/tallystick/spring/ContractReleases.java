@@ -25,7 +25,7 @@ import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.Backoff;
 import org.tallystick.support.RetryPolicy;
 import org.tallystick.support.TaskWarnings;
-import org.tallystick.support.Throwables;
+import org.tallystick.support.internal.Throwables;
 
 /**
  * Releases new versions of contract beans on-chain.

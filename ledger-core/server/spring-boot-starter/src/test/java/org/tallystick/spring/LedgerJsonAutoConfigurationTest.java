@@ -10,13 +10,13 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.convert.ConversionFailedException;
 import org.springframework.format.support.DefaultFormattingConversionService;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.jackson.TallystickJackson2Module;
 import org.tallystick.jackson.TallystickJackson3Module;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;
-import org.tallystick.schema.ValueJson;
 
 /** {@code HostsIT} sends real requests to both versions of Spring Boot. */
 class LedgerJsonAutoConfigurationTest {

@@ -17,7 +17,6 @@ import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
-import org.tallystick.schema.ValueJson;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
 

@@ -28,12 +28,12 @@ import org.tallystick.fixtures.Grants;
 import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.node.cluster.LocalCluster;
-import org.tallystick.schema.ValueJson;
 import org.tallystick.storage.rocksdb.RocksDbOptions;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 

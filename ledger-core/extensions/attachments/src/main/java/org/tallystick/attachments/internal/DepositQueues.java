@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.model.AccountId;
-import org.tallystick.support.FairQueue;
+import org.tallystick.support.internal.FairQueue;
 
 /**
  * Bulkhead for deposits, with a queue and a concurrency limit per responsible organisation, because a deposit waits for that

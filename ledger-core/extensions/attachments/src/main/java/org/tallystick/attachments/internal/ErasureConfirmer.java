@@ -13,8 +13,8 @@ import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.attachments.AttachmentLink;
-import org.tallystick.support.RateLimit;
-import org.tallystick.support.RateLimiter;
+import org.tallystick.support.internal.RateLimit;
+import org.tallystick.support.internal.RateLimiter;
 
 /**
  * Confirms erasures on-chain, once the {@link ErasureExecutor} has executed the order and the application's listeners and the

@@ -13,8 +13,8 @@ import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.attachments.AttachmentsContract.Withdrawal;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.attachments.AttachmentLink;
-import org.tallystick.support.RateLimit;
-import org.tallystick.support.RateLimiter;
+import org.tallystick.support.internal.RateLimit;
+import org.tallystick.support.internal.RateLimiter;
 
 /**
  * Erases deposits that have expired or were withdrawn on-chain. The local clock triggers the check, but only the time of a

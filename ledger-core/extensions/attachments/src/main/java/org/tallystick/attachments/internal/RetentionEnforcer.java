@@ -11,8 +11,8 @@ import org.tallystick.contract.attachments.AttachmentRecords.AnchorLog;
 import org.tallystick.contract.attachments.AttachmentRecords.Expire;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.attachments.AttachmentLink;
-import org.tallystick.support.KeyedRateLimiter;
-import org.tallystick.support.RateLimit;
+import org.tallystick.support.internal.KeyedRateLimiter;
+import org.tallystick.support.internal.RateLimit;
 
 /**
  * Time-based maintenance: orders due erasures, commits past days' access logs on-chain, and deletes old logs. Rounds must not

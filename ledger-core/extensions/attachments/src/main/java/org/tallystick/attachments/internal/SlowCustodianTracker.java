@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.tallystick.model.PublicKey;
-import org.tallystick.support.RateLimit;
-import org.tallystick.support.RateLimiter;
+import org.tallystick.support.internal.RateLimit;
+import org.tallystick.support.internal.RateLimiter;
 
 /**
  * Tracks slow custodians with a token bucket. A custodian that responds just before each timeout never fails and could occupy a

@@ -3,8 +3,8 @@ package org.tallystick.attachments.internal;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.concurrent.CompletableFuture;
-import org.tallystick.support.RateLimit;
-import org.tallystick.support.RateLimiter;
+import org.tallystick.support.internal.RateLimit;
+import org.tallystick.support.internal.RateLimiter;
 
 /**
  * Rate limiter for attachments while the ledger is busy. Each {@link Throttle} then allows 10 attachments and 2 MB per second,

@@ -40,10 +40,10 @@ import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.GatewayCapacity;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.remote.WireCodec;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SignedTransaction;
-import org.tallystick.schema.ValueJson;
 import org.tallystick.testkit.sim.SimRuntime;
 import org.tallystick.testkit.sim.SimScheduler;
 

@@ -33,12 +33,12 @@ import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersContract.AdmitAccount;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.node.NodeApplication.Values;
-import org.tallystick.schema.ValueJson;
 
 /** Builds the calls of the governance proposal that authorises an organisation to run an application. Not thread-safe. */
 public final class Mandate {

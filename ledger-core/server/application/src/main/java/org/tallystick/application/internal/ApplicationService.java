@@ -47,7 +47,7 @@ import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.LogScope;
 import org.tallystick.support.Scheduler;
 import org.tallystick.support.ThrottledLogger;
-import org.tallystick.support.Throwables;
+import org.tallystick.support.internal.Throwables;
 
 /** Connects an application to a ledger, a projection and a gateway, and owns its threads. Thread-safe. */
 public final class ApplicationService implements LedgerService, WebApplication {

@@ -20,7 +20,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 import org.tallystick.support.ThrottledLogger;
-import org.tallystick.support.Throwables;
+import org.tallystick.support.internal.Throwables;
 
 /**
  * Maps handler exceptions to responses and log entries. Messages of unknown exceptions may contain personal data, so both omit

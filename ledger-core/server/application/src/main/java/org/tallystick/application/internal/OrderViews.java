@@ -32,9 +32,9 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.approvals.ApprovalsContract.StepFailure;
 import org.tallystick.contract.batch.BatchContract.Part;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.Hash;
 import org.tallystick.schema.RecordValue;
-import org.tallystick.schema.ValueJson;
 import org.tallystick.schema.decoder.SchemaDecoder;
 
 /**

@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import org.tallystick.model.AccountId;
-import org.tallystick.support.CapacityPool;
-import org.tallystick.support.FairQueue;
+import org.tallystick.support.internal.CapacityPool;
+import org.tallystick.support.internal.FairQueue;
 
 /**
  * Executor with a per-caller concurrency limit, so that one key cannot occupy all workers. Excess tasks queue behind the same

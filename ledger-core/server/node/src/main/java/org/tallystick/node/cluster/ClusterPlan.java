@@ -19,6 +19,7 @@ import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
+import org.tallystick.node.internal.PortReservations;
 import org.tallystick.spi.consensus.ConsensusEngine;
 
 /** Holds the options of a {@link LocalCluster.Builder} and creates the network from them. */

@@ -37,6 +37,7 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Validator;
 import org.tallystick.node.Setting;
+import org.tallystick.node.internal.PortReservations;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.storage.KeyVault;

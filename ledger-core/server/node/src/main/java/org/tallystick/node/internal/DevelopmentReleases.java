@@ -21,7 +21,7 @@ import org.tallystick.model.Governance;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Validator;
 import org.tallystick.support.ThrottledLogger;
-import org.tallystick.support.Throwables;
+import org.tallystick.support.internal.Throwables;
 
 /**
  * Development mode: makes a ledger run exactly the application's contract classes. These are ordinary releases by the ledger's

@@ -18,7 +18,7 @@ import org.tallystick.crypto.SecretAccess;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Bytes;
 import org.tallystick.support.AtomicFiles;
-import org.tallystick.support.Interrupts;
+import org.tallystick.support.internal.Interrupts;
 
 /**
  * Stores one poll's seed and its usage metadata (notes) in owner-only files. A seed without notes counts as lost, since it may

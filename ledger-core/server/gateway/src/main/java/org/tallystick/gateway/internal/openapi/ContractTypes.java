@@ -11,10 +11,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.internal.contract.PersonalParts;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.schema.ContractSchema.PersonalRecord;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
-import org.tallystick.schema.ValueJson;
 
 /**
  * The schemas of one contract's types. Not thread-safe.

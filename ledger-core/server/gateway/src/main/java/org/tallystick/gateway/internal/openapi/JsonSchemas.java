@@ -4,8 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.tallystick.internal.codec.TimeFields;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.schema.FieldType;
-import org.tallystick.schema.ValueJson;
 
 /** Builds JSON Schemas (draft 2020-12) as plain maps. */
 final class JsonSchemas {

@@ -25,12 +25,12 @@ import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.schema.JsonValueReader;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordValue;
-import org.tallystick.schema.ValueJson;
 import org.tallystick.schema.decoder.SchemaDecoder;
 
 /** The schemas of the contracts, their queries, and previews of proposals. */

@@ -18,6 +18,7 @@ import org.tallystick.gateway.internal.response.Documents.ReceiptDocument;
 import org.tallystick.gateway.internal.response.Documents.RowDocument;
 import org.tallystick.gateway.internal.response.Documents.Standing;
 import org.tallystick.gateway.internal.response.Documents.TransactionDocument;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
@@ -32,7 +33,6 @@ import org.tallystick.model.Validator;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
-import org.tallystick.schema.ValueJson;
 import org.tallystick.schema.decoder.SchemaDecoder;
 
 /** Maps ledger data to {@link org.tallystick.gateway.internal.response.Documents}, using the active schemas. Thread-safe. */

@@ -41,7 +41,7 @@ import org.tallystick.model.Transaction;
 import org.tallystick.proof.Claim;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.decoder.SchemaDecoder;
-import org.tallystick.support.Throwables;
+import org.tallystick.support.internal.Throwables;
 
 /**
  * The binary routes of the remote Java client, with the bodies of {@link WireCodec}. {@link SubmitRoute} and

@@ -20,10 +20,10 @@ import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.contract.PersonalParts;
 import org.tallystick.internal.schema.JsonValueReader;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.schema.ContractSchema.Table;
 import org.tallystick.schema.FieldType;
-import org.tallystick.schema.ValueJson;
 import org.tallystick.schema.decoder.SchemaDecoder;
 
 /** The history of one key of a table, from the node's store. */

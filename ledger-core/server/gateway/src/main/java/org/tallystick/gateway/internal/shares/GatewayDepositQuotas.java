@@ -14,9 +14,9 @@ import java.util.stream.IntStream;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 import org.tallystick.model.Hash;
-import org.tallystick.support.CapacityPool;
-import org.tallystick.support.KeyedRateLimiter;
-import org.tallystick.support.RateLimit;
+import org.tallystick.support.internal.CapacityPool;
+import org.tallystick.support.internal.KeyedRateLimiter;
+import org.tallystick.support.internal.RateLimit;
 
 /**
  * Per-payer quotas for the resources that deposits use beyond their request: memory until the custodians respond, and custodian

@@ -1,4 +1,4 @@
-package org.tallystick.support;
+package org.tallystick.support.internal;
 
 /** Decides whether optional native code can be loaded without harming an application server. Thread-safe. */
 public final class ClassLoaders {

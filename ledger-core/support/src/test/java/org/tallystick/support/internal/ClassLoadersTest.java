@@ -1,10 +1,11 @@
-package org.tallystick.support;
+package org.tallystick.support.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URL;
 import java.net.URLClassLoader;
 import org.junit.jupiter.api.Test;
+import org.tallystick.support.Backoff;
 
 class ClassLoadersTest {
     private static final String NATIVE_CODE = Backoff.class.getName();

@@ -1,4 +1,4 @@
-package org.tallystick.support;
+package org.tallystick.support.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;

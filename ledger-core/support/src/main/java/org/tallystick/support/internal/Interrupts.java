@@ -1,4 +1,4 @@
-package org.tallystick.support;
+package org.tallystick.support.internal;
 
 import java.nio.channels.ClosedByInterruptException;
 

@@ -1,4 +1,4 @@
-package org.tallystick.support;
+package org.tallystick.support.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.tallystick.support.FairQueue.KeyBacklog;
+import org.tallystick.support.internal.FairQueue.KeyBacklog;
 
 class FairQueueTest {
     private static final Comparator<KeyBacklog> BY_COST = Comparator.comparingLong(KeyBacklog::cost);

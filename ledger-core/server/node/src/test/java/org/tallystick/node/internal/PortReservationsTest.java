@@ -1,4 +1,4 @@
-package org.tallystick.node.cluster;
+package org.tallystick.node.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

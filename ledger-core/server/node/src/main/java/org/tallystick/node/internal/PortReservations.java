@@ -1,4 +1,4 @@
-package org.tallystick.node.cluster;
+package org.tallystick.node.internal;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

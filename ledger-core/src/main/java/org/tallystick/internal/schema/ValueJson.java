@@ -1,4 +1,4 @@
-package org.tallystick.schema;
+package org.tallystick.internal.schema;
 
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -25,6 +25,9 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
+import org.tallystick.schema.FieldType;
+import org.tallystick.schema.RecordType;
+import org.tallystick.schema.RecordValue;
 
 /** JSON mapping for the values in a {@link RecordValue}, as specified in {@code ledger-core/docs/reference/http-api.md}. */
 public final class ValueJson {

@@ -1,4 +1,4 @@
-package org.tallystick.support;
+package org.tallystick.support.internal;
 
 /**
  * A token bucket, which starts full. It never blocks and allocates nothing. Not thread-safe.
