@@ -1,6 +1,7 @@
 package org.tallystick.api;
 
 import org.tallystick.model.Parameters;
+import org.tallystick.support.Experimental;
 
 /**
  * The versions of the library and of the Java runtime.
@@ -9,6 +10,7 @@ import org.tallystick.model.Parameters;
  * @param protocol the highest {@linkplain Parameters#protocol protocol version} that the library can execute
  * @param javaVersion the version of the Java runtime, such as {@code 21.0.5+11}
  */
+@Experimental
 public record BuildInfo(String version, int protocol, String javaVersion) {
     /** A constant survives shading, unlike a manifest or a resource. A test compares it with the POM. */
     private static final String VERSION = "0.10.0-SNAPSHOT";

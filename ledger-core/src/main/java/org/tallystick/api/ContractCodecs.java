@@ -5,6 +5,7 @@ import java.util.SortedMap;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.model.ContractId;
 import org.tallystick.schema.decoder.SchemaDecoder;
+import org.tallystick.support.Experimental;
 
 /** The encodings of a ledger's contracts: the application's record classes, and the ledger's own schemas. Thread-safe. */
 public interface ContractCodecs {
@@ -14,6 +15,7 @@ public interface ContractCodecs {
      * node can decode all calls, events, reasons and attachments ever written. On a node, the first call after a release reads
      * the store.
      */
+    @Experimental
     SortedMap<String, SchemaDecoder> schemas();
 
     /**

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Receipt;
+import org.tallystick.support.Experimental;
 
 /**
  * This node's own result of a final block that it {@linkplain Health.UnreproducedBlock could not reproduce}. Immutable.
@@ -15,6 +16,7 @@ import org.tallystick.model.Receipt;
  * @param receipts the receipts that this node computed, in block order. A transaction without a result has none. They are cut
  *     off once a node's unacknowledged evidence has 32 MiB.
  */
+@Experimental
 public record DivergenceEvidence(
         Health.UnreproducedBlock summary, BlockHeader certified, Optional<Hash> stateRoot, List<Receipt> receipts) {
     /** Copies the list. */

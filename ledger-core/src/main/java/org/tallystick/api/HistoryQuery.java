@@ -12,6 +12,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
 import org.tallystick.schema.decoder.SchemaDecoder;
+import org.tallystick.support.Experimental;
 
 /**
  * Selects one page of the {@linkplain KeyHistory history} of a key. Immutable.
@@ -131,6 +132,7 @@ public final class HistoryQuery<V> {
      * @throws IllegalArgumentException for an unknown contract or table, or a malformed key
      * @throws LedgerException if the caller's classes define the table or a record differently from the ledger
      */
+    @Experimental
     public Bytes resolve(Map<String, SchemaDecoder> schemas) {
         SchemaDecoder decoder = schemas.get(contract().name());
         if (decoder == null) {

@@ -21,6 +21,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.proof.Disclosure;
+import org.tallystick.support.Experimental;
 
 /**
  * API for off-chain personal data. Retention classes, readers, legal holds and erasure are managed with calls to
@@ -37,6 +38,7 @@ public interface LedgerAttachments extends LedgerService {
         Registration entry();
 
         /** Returns the fields, for callers that do not have the record class. */
+        @Experimental
         List<Part> parts();
 
         /** Decodes the attachment as a record. Blobs are read lazily, when opened. */
@@ -45,10 +47,12 @@ public interface LedgerAttachments extends LedgerService {
         }
 
         /** Returns a selective disclosure of one non-blob field. */
+        @Experimental
         Disclosure disclose(String field);
     }
 
     /** An entry in a custodian's access log. Reads by one account for one purpose within a minute are merged. */
+    @Experimental
     record Reading(Hash commitment, AccountId reader, Instant at, Hash salt, String purpose) {
         /** The size of {@link #line()}. */
         public static final int SIZE = 140;
@@ -71,6 +75,7 @@ public interface LedgerAttachments extends LedgerService {
      * An attachment about a person, with its custodians, its access log, and the custodians whose log was fully or partly
      * unavailable.
      */
+    @Experimental
     record Holding(Registration entry, List<Custodian> holders, List<Reading> readings, List<Custodian> unanswered) {}
 
     /**
@@ -107,6 +112,7 @@ public interface LedgerAttachments extends LedgerService {
      * @param replaces the commitment of the version that it rectifies
      * @param random the depositor's contribution to the salts, which are sound if this or the node's is random and secret
      */
+    @Experimental
     record DepositDraft(
             String kind,
             String className,
@@ -134,6 +140,7 @@ public interface LedgerAttachments extends LedgerService {
      * @param random this node's contribution to the salts. With it the depositor can compute the commitment; it is as secret as
      *     the data, and no erasure reaches it
      */
+    @Experimental
     record Deposited(Deposit deposit, Hash random) {
         /** Omits the secret. */
         @Override
@@ -172,6 +179,7 @@ public interface LedgerAttachments extends LedgerService {
      *
      * @param sender an account that the application has authenticated; only it can reference the attachment in a call
      */
+    @Experimental
     CompletableFuture<Deposited> deposit(AccountId sender, DepositDraft draft);
 
     /** Returns whether this node stores the attachment and no final call references it yet. Never blocks. */
@@ -190,9 +198,11 @@ public interface LedgerAttachments extends LedgerService {
      * Returns up to 100 current or former attachments about a person, starting after a commitment. Custodians disclose their
      * access logs only to other custodians.
      */
+    @Experimental
     List<Holding> about(AccountId subject, Optional<Hash> after);
 
     /** Returns this node's access log for a day, for comparison with the on-chain root. Logs are retained for two years. */
+    @Experimental
     List<Reading> readings(LocalDate day);
 
     /**

@@ -10,6 +10,7 @@ import org.tallystick.proof.ForkEvidence;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.PeerInfo;
 import org.tallystick.support.BackgroundTask;
+import org.tallystick.support.Experimental;
 import org.tallystick.support.TaskWarnings;
 
 /** Metrics, peers, backup, repair and pruning for a running node. For offline stores, see {@link org.tallystick.api.bootstrap.LedgerStores}. */
@@ -103,9 +104,11 @@ public interface LedgerOperations {
      * @param name the thread name prefix
      * @param drain how long closing waits for accepted tasks before interrupting them
      */
+    @Experimental
     NodeRuntime newRuntime(String name, Duration drain);
 
     /** Creates a runtime with a drain timeout of ten seconds. */
+    @Experimental
     default NodeRuntime newRuntime(String name) {
         return newRuntime(name, Duration.ofSeconds(10));
     }
@@ -114,9 +117,11 @@ public interface LedgerOperations {
      * Returns the collector whose warnings appear in this node's {@link Health.Running health}. Pass it to
      * {@link BackgroundTask.Builder#reportTo}, unless a {@link LedgerService#warnings() service} reports the task itself.
      */
+    @Experimental
     TaskWarnings taskWarnings();
 
     /** Returns the evidence of the {@linkplain Health.Forked fork} that this node reports. It survives a restart. Does not block. */
+    @Experimental
     Optional<ForkEvidence> forkEvidence();
 
     /**
@@ -132,6 +137,7 @@ public interface LedgerOperations {
      * Reads this node's own results of the final blocks that it {@linkplain Health.UnreproducedBlock could not reproduce},
      * lowest block first. They survive restarts until they are acknowledged, but not a restore.
      */
+    @Experimental
     CompletableFuture<List<DivergenceEvidence>> divergenceEvidence();
 
     /**

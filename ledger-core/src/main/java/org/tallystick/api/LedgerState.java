@@ -24,12 +24,15 @@ import org.tallystick.support.Experimental;
  */
 public interface LedgerState extends ContractCodecs {
     /** A key-value pair of contract state. The value is empty if a block deleted the key. */
+    @Experimental
     record StateEntry(String contract, Bytes key, Optional<Bytes> value) {}
 
     /** The entries written by a block, one per key, in no particular order. */
+    @Experimental
     record BlockChanges(BlockRef block, Hash parent, List<StateEntry> entries) {}
 
     /** A consistent snapshot of the state after one final block. Pins the disk space of overwritten data until it is closed. */
+    @Experimental
     interface StateScan extends AutoCloseable {
         /** The block. */
         BlockRef at();
@@ -45,9 +48,11 @@ public interface LedgerState extends ContractCodecs {
     CompletableFuture<List<Versions.InForce>> versions(ContractId contract);
 
     /** Returns the released schema of one of the {@link #versions}; empty for an unknown version or a contract without records. */
+    @Experimental
     CompletableFuture<Optional<ContractSchema>> schema(ContractId contract, int version);
 
     /** Opens a snapshot of the state after the latest final block. Waits for any commit in progress. */
+    @Experimental
     StateScan scan();
 
     /**
@@ -59,6 +64,7 @@ public interface LedgerState extends ContractCodecs {
      * @return an empty list if there are no such blocks yet; an empty optional if the first is not buffered, in which case the
      *     caller must {@link #scan()}
      */
+    @Experimental
     Optional<List<BlockChanges>> changes(long from, int max);
 
     /** Like {@link #query(ContractId, Bytes)}, and passes the {@linkplain StateReader#reader() reader's identity} to the contract. */
@@ -120,6 +126,7 @@ public interface LedgerState extends ContractCodecs {
      * @param namespace a contract name, or empty for system keys; see {@link org.tallystick.codec.StateKeys}
      * @param height the block height, 0 or greater
      */
+    @Experimental
     CompletableFuture<StateResult> value(String namespace, Bytes key, long height);
 
     /**

@@ -9,6 +9,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
+import org.tallystick.support.Experimental;
 
 /** A read model: an asynchronously updated database copy of the contracts' tables and events. Thread-safe. */
 public interface Projection extends LedgerService {
@@ -48,6 +49,7 @@ public interface Projection extends LedgerService {
      * @param places descriptions, for operators, of the locations where derived rows are deleted; they must be unique per
      *     database. The node persists them, and confirms no erasure while an earlier location is missing.
      */
+    @Experimental
     record Erased(long height, Set<String> places) {
         /** Copies the set. */
         public Erased {
@@ -56,6 +58,7 @@ public interface Projection extends LedgerService {
     }
 
     /** Comparison operator: equal, not equal, less than, less or equal, greater than, greater or equal. */
+    @Experimental
     enum Comparison {
         EQ,
         NE,
@@ -73,6 +76,7 @@ public interface Projection extends LedgerService {
      * @param comparison the operator; never matches an absent value
      * @param value the operand in JSON notation, without quotation marks
      */
+    @Experimental
     record Filter(String field, Comparison comparison, String value) {}
 
     /**
@@ -86,6 +90,7 @@ public interface Projection extends LedgerService {
      * @param after {@link RowPage#next()} of the page before
      * @param limit from 1 to {@link #MAX_ROWS}
      */
+    @Experimental
     record Selection(
             ContractId contract,
             String name,
@@ -113,6 +118,7 @@ public interface Projection extends LedgerService {
      * @param time the event's block timestamp
      * @param sender the sender of that transaction
      */
+    @Experimental
     record Row(
             Bytes key,
             Bytes value,
@@ -130,12 +136,14 @@ public interface Projection extends LedgerService {
      * @param block the hash of the block at that height, which the database and the node both have
      * @param next where to continue; empty at the end
      */
+    @Experimental
     record RowPage(List<Row> rows, long height, Hash block, Optional<String> next) {}
 
     /** Returns the current lag. Never blocks. */
     Lag lag();
 
     /** Returns the erasure progress. May block to read the node's store. */
+    @Experimental
     Erased erased();
 
     /**
@@ -145,5 +153,6 @@ public interface Projection extends LedgerService {
      * @throws LedgerBusyException if the database is unresponsive, has not been populated yet, or has blocks that the node
      *     lacks
      */
+    @Experimental
     RowPage list(Selection selection);
 }

@@ -3,6 +3,7 @@ package org.tallystick.api;
 import org.jspecify.annotations.Nullable;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Outcome;
+import org.tallystick.support.Experimental;
 
 /**
  * A contract threw an exception in a query, which is a bug in the contract and not an answer. On a node, the cause is that
@@ -12,6 +13,7 @@ import org.tallystick.model.Outcome;
  *
  * <p>Remedy: Fix the contract.
  */
+@Experimental
 public final class QueryFailedException extends LedgerException {
     /** The code with which the gateway and the CLI report it; the same as for a call that throws. */
     public static final String CODE = Outcome.Cause.EXCEPTION.name();

@@ -3,8 +3,10 @@ package org.tallystick.api;
 import java.util.Optional;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
+import org.tallystick.support.Experimental;
 
 /** The result of reading a state key. */
+@Experimental
 public sealed interface StateResult {
     /**
      * The key was read.

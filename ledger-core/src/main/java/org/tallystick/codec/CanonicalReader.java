@@ -9,11 +9,13 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;
+import org.tallystick.support.Experimental;
 
 /**
  * Strict decoder for the canonical encoding. Rejects lengths beyond the input, out-of-range values, malformed UTF-8 and
  * trailing bytes. Allocation is bounded by the input size.
  */
+@Experimental
 public final class CanonicalReader {
     private static final int MAX_LABEL = 200;
 

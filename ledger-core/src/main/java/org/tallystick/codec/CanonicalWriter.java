@@ -10,11 +10,13 @@ import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
+import org.tallystick.support.Experimental;
 
 /**
  * Encoder for the canonical encoding: big-endian integers and fixed-width lengths, with exactly one encoding per value. The
  * buffer grows as needed. Not thread-safe.
  */
+@Experimental
 public final class CanonicalWriter {
     /** Minimum buffer size that is charged to the calling contract's execution limits. */
     private static final int MIN_METERED_BYTES = 2 << 10;

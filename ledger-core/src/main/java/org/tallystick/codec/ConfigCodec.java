@@ -11,8 +11,10 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
+import org.tallystick.support.Experimental;
 
 /** The canonical encoding of validators, parameters and governors, and their hash in headers. */
+@Experimental
 public final class ConfigCodec {
     private static final int VERSION = 1;
 

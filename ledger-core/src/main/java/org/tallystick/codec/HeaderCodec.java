@@ -5,8 +5,10 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.support.Experimental;
 
 /** Canonical encoding of a block header, and the block hash. */
+@Experimental
 public final class HeaderCodec {
     private static final int VERSION = 1;
     private static final byte[] TAG = Bytes.utf8("tallystick/block").toArray();

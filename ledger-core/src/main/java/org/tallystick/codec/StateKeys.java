@@ -8,6 +8,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
+import org.tallystick.support.Experimental;
 
 /**
  * Builds ledger-level state keys, and hashes keys for the state trie. Each key belongs to a namespace: a contract's name, or
@@ -16,6 +17,7 @@ import org.tallystick.model.Hash;
  * <p>A contract's hashed keys share a prefix, and so form a separate subtree. A proof discloses the hashes of neighbouring
  * rows, which are therefore never another contract's.
  */
+@Experimental
 public final class StateKeys {
     /** The system namespace, which no contract can use. */
     public static final String LEDGER = "";

@@ -14,11 +14,13 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
+import org.tallystick.support.Experimental;
 
 /**
  * Decodes many transactions, by the rules of {@link TransactionCodec}. Reuses the values that consecutive transactions usually
  * share; a transaction's parts are slices of its encoding. Not thread-safe; create one per block or batch.
  */
+@Experimental
 public final class TransactionReader {
     private static final int MAX_CONTRACT_NAME = 64;
 

@@ -10,6 +10,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
+import org.tallystick.support.Experimental;
 
 /**
  * A call field that carries a {@link Personal} record off-chain. The caller creates it with {@link #of}. Sending the call
@@ -20,6 +21,7 @@ public final class Attachment<T extends Record> {
     private volatile Deposit deposit;
 
     /** The caller's input. The subject defaults to the sender, and the organisation to that of the sender's node. */
+    @Experimental
     public record Undeposited(
             Record value, Optional<AccountId> subject, Optional<String> organisation, Optional<Hash> replaces) {
         /** Omits the value, which must not be logged. */
@@ -69,6 +71,7 @@ public final class Attachment<T extends Record> {
     }
 
     /** Returns the caller's input; empty once the attachment has been deposited. */
+    @Experimental
     public Optional<Undeposited> draft() {
         return draft;
     }

@@ -35,6 +35,7 @@ import org.tallystick.schema.ContractSchema.Operation;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
+import org.tallystick.support.Experimental;
 
 /** Schema and encodings of a contract's records. Needs no node. Immutable and thread-safe. */
 public final class ContractCodec {
@@ -224,6 +225,7 @@ public final class ContractCodec {
     }
 
     /** Codec for contract settings, which a node reads before it instantiates the contract. Immutable. */
+    @Experimental
     public static final class SettingsCodec {
         /** Bounded because voters' nodes decode the settings of unapproved code. */
         private static final int MAX_PARTS = 1_000;
@@ -311,6 +313,7 @@ public final class ContractCodec {
     }
 
     /** Returns the schema of the contract's calls, queries and events. */
+    @Experimental
     public ContractSchema schema() {
         return schema;
     }

@@ -19,11 +19,13 @@ import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 import org.tallystick.schema.FieldType;
+import org.tallystick.support.Experimental;
 
 /**
  * Converts between a {@link Personal} record and its fields. Every field except a {@link Blob} is JSON, so a reader can display
  * it without the record's class. Immutable and thread-safe.
  */
+@Experimental
 public final class PersonalCodec {
     /** Maximum size of a non-blob field, in bytes. */
     public static final int MAX_JSON = 64 << 10;

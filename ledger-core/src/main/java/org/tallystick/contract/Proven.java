@@ -4,6 +4,7 @@ import java.util.Objects;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.schema.RecordType;
+import org.tallystick.support.Experimental;
 
 /**
  * A call field with a cross-chain event and its proof. The values are untrusted until verified with
@@ -35,6 +36,7 @@ public record Proven<T extends Event>(
     }
 
     /** Returns the event's record type; throws {@link IllegalArgumentException} if contracts do not support it. */
+    @Experimental
     public RecordType eventType() {
         return CopiedRecord.typeOf(event.getClass());
     }

@@ -10,6 +10,7 @@ import org.tallystick.internal.crypto.ed25519.SignatureEquation;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;
+import org.tallystick.support.Experimental;
 
 /**
  * The reference verifier on every platform: Ed25519 with the cofactored equation of RFC 8032. A signature (R, S) of a message
@@ -25,6 +26,7 @@ import org.tallystick.model.SignatureScheme;
  * <p>Takes about 45 µs of one core, 25 µs for a cached key, and less in a batch; see the benchmark results in
  * {@code ledger-core/docs}. Caches up to {@link #CACHED_KEYS} keys, at 4 KB each.
  */
+@Experimental
 public final class Ed25519Verifier implements SignatureVerifier {
     /** The capacity of the LRU cache of precomputed key multiples. */
     public static final int CACHED_KEYS = 2_048;

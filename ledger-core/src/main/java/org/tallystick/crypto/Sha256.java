@@ -5,8 +5,10 @@ import java.security.MessageDigest;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.support.Experimental;
 
 /** SHA-256 (FIPS 180-4) using the JDK's hardware-accelerated provider. */
+@Experimental
 public final class Sha256 {
     /** Prototype that is only cloned, which is much cheaper than a provider lookup. */
     private static final MessageDigest PROTOTYPE = JdkProvider.sha256();

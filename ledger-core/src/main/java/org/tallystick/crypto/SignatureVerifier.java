@@ -3,6 +3,7 @@ package org.tallystick.crypto;
 import java.util.List;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
+import org.tallystick.support.Experimental;
 
 /**
  * Verifies signatures. The result for an input is the same on every node and with every provider, individually or in a batch;
@@ -16,6 +17,7 @@ public interface SignatureVerifier {
     boolean verify(PublicKey key, byte[] message, Bytes signature);
 
     /** Verifies a batch, and returns the same results as {@link #verify}, in order. May be faster than verifying individually. */
+    @Experimental
     default boolean[] verifyAll(List<SignatureCheck> checks) {
         boolean[] verdicts = new boolean[checks.size()];
         for (int i = 0; i < verdicts.length; i++) {
@@ -26,6 +28,7 @@ public interface SignatureVerifier {
     }
 
     /** Returns whether all signatures are valid; true for an empty list. */
+    @Experimental
     default boolean allValid(List<SignatureCheck> checks) {
         for (boolean good : verifyAll(checks)) {
             if (!good) {

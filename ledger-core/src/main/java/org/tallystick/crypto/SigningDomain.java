@@ -3,11 +3,13 @@ package org.tallystick.crypto;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.tallystick.model.Hash;
+import org.tallystick.support.Experimental;
 
 /**
  * Domain separation for signatures, so that a signature for one purpose never verifies for another. Each message starts with a
  * 16-byte ASCII tag and the chain id.
  */
+@Experimental
 public enum SigningDomain {
     /** A transaction: followed by its id. */
     TRANSACTION("tallystick/tx/1 "),

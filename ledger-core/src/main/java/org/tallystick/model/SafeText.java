@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tallystick.internal.text.TextEscaper;
+import org.tallystick.support.Experimental;
 
 /**
  * Makes untrusted text safe for a terminal, a log or a verdict: text from the ledger, a peer, a file or an HTTP client.
@@ -18,6 +19,7 @@ import org.tallystick.internal.text.TextEscaper;
  *
  * <p>The result does not depend on the JDK's version of Unicode. Thread-safe.
  */
+@Experimental
 public final class SafeText {
     /** The maximum number of causes and suppressed exceptions inspected per exception. */
     private static final int MAX_RELATED = 64;

@@ -8,6 +8,7 @@ import org.tallystick.internal.merkle.MerkleProofs;
 import org.tallystick.internal.merkle.MerkleTree;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.support.Experimental;
 
 /**
  * A selective disclosure: one field of an attachment, with the proof that it belongs to a commitment. It reveals only the
@@ -22,6 +23,7 @@ import org.tallystick.model.Hash;
  * @param root over all fields
  * @param terms the hash of the deposit's terms
  */
+@Experimental
 public record Disclosure(
         String name, String json, Hash salt, int index, int count, List<Hash> path, Hash root, Hash terms) {
     /** Copies the path. */

@@ -9,8 +9,10 @@ import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.model.LedgerException;
 import org.tallystick.schema.decoder.SchemaDecoder;
+import org.tallystick.support.Experimental;
 
 /** Reads erasure receipts: the proof files produced by {@code ledger.prove(new ReceiptOf(order))}. */
+@Experimental
 public final class ErasureReceipts {
     private static final AttachmentsContract REGISTER = new AttachmentsContract();
 

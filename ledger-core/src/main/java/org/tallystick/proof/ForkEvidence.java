@@ -1,6 +1,7 @@
 package org.tallystick.proof;
 
 import java.util.List;
+import org.tallystick.support.Experimental;
 
 /**
  * Proofs of two different final blocks at one height. Each is an ordinary proof, which a {@link LightClient} verifies from a
@@ -10,6 +11,7 @@ import java.util.List;
  * @param first the proof of one block
  * @param second the proof of the other
  */
+@Experimental
 public record ForkEvidence(long epoch, Proof first, Proof second) {
     /** Throws {@link IllegalArgumentException} unless the proofs are about different blocks of one height. */
     public ForkEvidence {

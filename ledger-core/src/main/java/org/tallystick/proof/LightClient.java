@@ -34,6 +34,7 @@ import org.tallystick.proof.VerificationResult.Reason;
 import org.tallystick.proof.VerificationResult.Rejected;
 import org.tallystick.proof.VerificationResult.Verified;
 import org.tallystick.spi.consensus.FinalityVerifier;
+import org.tallystick.support.Experimental;
 
 /**
  * A light client that verifies proofs offline, starting from a trusted genesis or checkpoint.
@@ -221,6 +222,7 @@ public final class LightClient {
 
     /** Supplies epoch proofs, from a node or a gateway. */
     @FunctionalInterface
+    @Experimental
     public interface EpochProofSource {
         /** Returns the proof file for {@code ProofRequest.epochs().since(epoch)}. May block. */
         Bytes since(long epoch) throws IOException;

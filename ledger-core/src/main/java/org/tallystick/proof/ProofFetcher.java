@@ -5,6 +5,7 @@ import java.util.Objects;
 import org.tallystick.model.Bytes;
 import org.tallystick.proof.LightClient.EpochProofSource;
 import org.tallystick.proof.VerificationResult.Verified;
+import org.tallystick.support.Experimental;
 
 /**
  * Fetches proofs from untrusted sources and verifies them, following one branch of the ledger.
@@ -12,6 +13,7 @@ import org.tallystick.proof.VerificationResult.Verified;
  * <p>Each proof must continue the trusted block, and then advances it. A proof from another branch is rejected as
  * {@code CONTRADICTION}, and one without the requested link as {@code NOT_LINKED}. Thread-safe; requests run one at a time.
  */
+@Experimental
 public final class ProofFetcher {
     private LightClient client; // guarded by this
 

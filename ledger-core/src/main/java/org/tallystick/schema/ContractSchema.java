@@ -10,6 +10,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.ContractId;
+import org.tallystick.support.Experimental;
 
 /**
  * A smart contract's interface (ABI) and state layout. It is stored on-chain, so clients can encode calls and decode results
@@ -25,6 +26,7 @@ import org.tallystick.model.ContractId;
  * @param personal the records stored in attachments, sorted by name
  * @param labels display texts by language and path; see {@link org.tallystick.contract.Label}
  */
+@Experimental
 public record ContractSchema(
         ContractId contract,
         int version,

@@ -16,8 +16,10 @@ import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
+import org.tallystick.support.Experimental;
 
 /** The type of a value in a contract's records. {@code ledger-core/docs/reference/formats.md} specifies the encoding of each. */
+@Experimental
 public sealed interface FieldType
         permits FieldType.Basic,
                 FieldType.Text,

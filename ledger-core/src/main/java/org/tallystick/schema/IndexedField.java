@@ -3,6 +3,7 @@ package org.tallystick.schema;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.tallystick.support.Experimental;
 
 /**
  * A field by which an index sorts a table's entries.
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
  * @param names the path to the field from the key or value
  * @param type the field type; never optional
  */
+@Experimental
 public record IndexedField(boolean isOfKey, List<String> names, FieldType type) {
     /**
      * Finds a path such as {@code value.terms.until} in a table.

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.tallystick.support.Experimental;
 
 /**
  * A record type: named fields in a fixed order.
@@ -14,6 +15,7 @@ import java.util.regex.Pattern;
  *     {@code Signed<Pay>}
  * @param fields at most {@link #MAX_FIELDS}
  */
+@Experimental
 public record RecordType(String name, List<Field> fields) implements FieldType {
     /** The cap on {@link #maxSize()}, which prevents overflow with nested lists. */
     static final long SIZE_CEILING = 1L << 40;

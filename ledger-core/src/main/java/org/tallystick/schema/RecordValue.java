@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.tallystick.internal.codec.TimeFields;
 import org.tallystick.model.Amount;
 import org.tallystick.model.SafeText;
+import org.tallystick.support.Experimental;
 
 /**
  * A generic representation of a record whose Java class is unavailable. Nested records are {@code RecordValue}s, and enum
@@ -20,6 +21,7 @@ import org.tallystick.model.SafeText;
  * @param type the record type
  * @param values the field values, in order
  */
+@Experimental
 public record RecordValue(RecordType type, List<Object> values) {
     private static final Pattern PLAIN_WORD = Pattern.compile("[A-Za-z0-9_./-]*");
 

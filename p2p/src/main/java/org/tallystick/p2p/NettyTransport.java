@@ -12,6 +12,7 @@ import org.tallystick.spi.transport.NetworkContext;
 import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.Transport;
 import org.tallystick.spi.transport.TransportException;
+import org.tallystick.support.Experimental;
 import org.tallystick.support.TaskWarnings;
 
 /**
@@ -56,6 +57,7 @@ public final class NettyTransport implements Transport {
      * Runs a ledger on a shared port. Only {@link #bootstrap} can be set on the result; all other settings belong to the port.
      * Use one node key for all ledgers: any process at a dialled address learns the key, even a non-member.
      */
+    @Experimental
     public static NettyTransport on(PeerPort port) {
         Settings its = port.settings();
         return new NettyTransport(new Settings(
@@ -74,6 +76,7 @@ public final class NettyTransport implements Transport {
      * @throws TransportException if the address is in use or does not belong to this machine
      * @throws IllegalStateException if {@link #bootstrap} was set, which is a per-ledger setting
      */
+    @Experimental
     public PeerPort openPort() {
         TaskWarnings warnings = new TaskWarnings();
         return openPort(new SystemRuntime("tallystick-p2p-port", warnings), warnings);
@@ -85,6 +88,7 @@ public final class NettyTransport implements Transport {
      *
      * @param runtime is closed with the port, and when the port cannot be opened
      */
+    @Experimental
     public PeerPort openPort(NodeRuntime runtime) {
         return openPort(runtime, new TaskWarnings());
     }
@@ -147,6 +151,7 @@ public final class NettyTransport implements Transport {
     }
 
     /** Returns a copy with other limits. */
+    @Experimental
     public NettyTransport limits(TransportLimits limits) {
         requireOwnPort("limits");
         return new NettyTransport(new Settings(
@@ -160,6 +165,7 @@ public final class NettyTransport implements Transport {
     }
 
     /** Returns a copy with other timings. */
+    @Experimental
     public NettyTransport timings(TransportTimings timings) {
         requireOwnPort("timings");
         return new NettyTransport(new Settings(

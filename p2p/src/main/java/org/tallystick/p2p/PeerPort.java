@@ -15,6 +15,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.NetworkContext;
 import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.TransportException;
+import org.tallystick.support.Experimental;
 import org.tallystick.support.TaskWarnings;
 import org.tallystick.support.ThrottledLogger;
 
@@ -32,6 +33,7 @@ import org.tallystick.support.ThrottledLogger;
  * is up. A peer cannot detect a ledger that does not admit it; if the ledger dials such a peer,
  * the peer learns only its node key. A violation, a ban or a full queue closes a channel of one ledger only.
  */
+@Experimental
 public final class PeerPort implements AutoCloseable {
     /** The maximum number of ledgers on one port. */
     public static final int MAX_LEDGERS = 1_024;

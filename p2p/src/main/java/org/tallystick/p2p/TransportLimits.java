@@ -1,6 +1,7 @@
 package org.tallystick.p2p;
 
 import org.tallystick.internal.runtime.HeapBudget;
+import org.tallystick.support.Experimental;
 
 /**
  * The resource limits of a transport. All must be positive. On a {@link PeerPort}, the handshake limit and the two totals are
@@ -27,6 +28,7 @@ import org.tallystick.internal.runtime.HeapBudget;
  *     evicted
  * @param blockStoreBytes the cache of published blocks; the oldest are evicted, but the newest is retained whatever its size
  */
+@Experimental
 public record TransportLimits(
         int maxPeers,
         int maxHandshakes,

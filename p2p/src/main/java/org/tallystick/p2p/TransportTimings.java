@@ -1,6 +1,7 @@
 package org.tallystick.p2p;
 
 import java.time.Duration;
+import org.tallystick.support.Experimental;
 
 /**
  * The timeouts of a transport. All must be positive.
@@ -17,6 +18,7 @@ import java.time.Duration;
  * @param announce the maximum batching delay for announcements and pushed items
  * @param ban the duration of a ban
  */
+@Experimental
 public record TransportTimings(
         Duration connect,
         Duration handshake,

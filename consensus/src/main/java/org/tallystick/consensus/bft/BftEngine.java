@@ -7,6 +7,7 @@ import org.tallystick.spi.consensus.EngineContext;
 import org.tallystick.spi.consensus.EngineInspector;
 import org.tallystick.spi.consensus.EvidenceVerifier;
 import org.tallystick.spi.consensus.FinalityVerifier;
+import org.tallystick.support.Experimental;
 
 /**
  * The Byzantine fault tolerant consensus engine, {@code bft}, with immediate finality. Under partial synchrony it tolerates
@@ -45,16 +46,19 @@ public final class BftEngine implements ConsensusEngine {
     }
 
     @Override
+    @Experimental
     public EvidenceVerifier evidenceVerifier() {
         return new BftEvidence();
     }
 
     @Override
+    @Experimental
     public EngineInspector inspector() {
         return new BftInspector();
     }
 
     @Override
+    @Experimental
     public ConsensusProtocol create(EngineContext context) {
         return new BftProtocol(context);
     }

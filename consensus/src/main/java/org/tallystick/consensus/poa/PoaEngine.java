@@ -14,6 +14,7 @@ import org.tallystick.spi.consensus.EngineContext;
 import org.tallystick.spi.consensus.FaultModel;
 import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.spi.consensus.HeaderRule;
+import org.tallystick.support.Experimental;
 
 /**
  * The proof-of-authority engine, {@code poa}. Authorities seal blocks round-robin, and a backup steps in after a delay. Each
@@ -25,6 +26,7 @@ import org.tallystick.spi.consensus.HeaderRule;
  *
  * <p>Stateless; several nodes may share an instance.
  */
+@Experimental
 public final class PoaEngine implements ConsensusEngine {
     /** The name of this engine in a genesis. */
     public static final String NAME = "poa";

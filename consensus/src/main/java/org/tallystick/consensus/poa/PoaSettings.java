@@ -5,6 +5,7 @@ import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Parameters;
+import org.tallystick.support.Experimental;
 
 /**
  * The settings of {@code poa} in the ledger's parameters.
@@ -13,6 +14,7 @@ import org.tallystick.model.Parameters;
  * @param backupMs the additional delay for each successive out-of-turn authority; 1 to 60,000 ms. It must exceed the block
  *     propagation time, or forks become frequent
  */
+@Experimental
 public record PoaSettings(int periodMs, int backupMs) {
     private static final int VERSION = 1;
     private static final int MAX_MILLIS = 60_000;

@@ -17,6 +17,7 @@ import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.consensus.poa.PoaEngine;
 import org.tallystick.consensus.pow.PowEngine;
 import org.tallystick.spi.consensus.ConsensusEngine;
+import org.tallystick.support.Experimental;
 
 /**
  * The available consensus engines, by the name that a genesis uses. Immutable and thread-safe.
@@ -25,6 +26,7 @@ import org.tallystick.spi.consensus.ConsensusEngine;
  * #SERVICE_FILE}. It runs with all the privileges of the process. Each jar has its own class loader, which also sees this
  * library, and stays open while one of its engines is reachable.
  */
+@Experimental
 public final class EngineRegistry {
     /** The file in which a jar lists its engine classes, one on each line. */
     public static final String SERVICE_FILE = "META-INF/services/org.tallystick.spi.consensus.ConsensusEngine";

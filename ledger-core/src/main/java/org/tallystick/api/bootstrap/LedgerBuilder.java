@@ -53,6 +53,7 @@ import org.tallystick.spi.storage.KeyVault;
 import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.storage.WatermarkStore;
 import org.tallystick.spi.transport.Transport;
+import org.tallystick.support.Experimental;
 
 /**
  * Configures a node and starts it with {@link #open()}. All components except contracts must be set explicitly. Only the
@@ -121,6 +122,7 @@ public final class LedgerBuilder {
      * Makes the ledger a tenant of a host, whose threads and memory it shares with other ledgers. Closing the ledger leaves the
      * host open. By default, the ledger has a dedicated host.
      */
+    @Experimental
     public LedgerBuilder host(LedgerHost value) {
         host = Optional.of(value);
         return this;

@@ -5,6 +5,7 @@ import org.tallystick.internal.lifecycle.HostEnvironment;
 import org.tallystick.internal.runtime.HostBudget;
 import org.tallystick.internal.tenant.HostResources;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.Experimental;
 
 /**
  * Shared thread pool and memory budget for the ledgers of a process, its <i>tenants</i>. Pass it to each ledger with
@@ -20,6 +21,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
  *
  * <p>Threads are reused across tenants, so callbacks must remove any thread-local values that they set.
  */
+@Experimental
 public final class LedgerHost implements AutoCloseable {
     private final Limits limits;
     private final HostResources resources;

@@ -23,6 +23,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.MaxBytes;
+import org.tallystick.support.Experimental;
 
 /**
  * Built-in contract for role-based access control, which other contracts query with {@link CallContext#requireRole}. Every role
@@ -148,6 +149,7 @@ public final class AccessContract extends RecordContract {
      * @param amount the required amount limit, or zero
      * @param at the time at which the role must be valid
      */
+    @Experimental
     public record RequireRole(
             AccountId account,
             @MaxBytes(32) String role,
@@ -162,6 +164,7 @@ public final class AccessContract extends RecordContract {
     }
 
     /** Returns the account that granted a role with {@link GrantToGuest}, in the widest matching scope; empty for other roles. */
+    @Experimental
     public record SponsorOf(RequireRole role) implements Query<Optional<AccountId>> {}
 
     /** Lists up to {@link #MAX_HOLDERS} grantees of a role, including expired grants, after an optional cursor. */
@@ -206,22 +209,27 @@ public final class AccessContract extends RecordContract {
             @MaxBytes(64) String call, @MaxBytes(32) String reason, Instant until) {}
 
     /** An organisation's stop request, and the account that sent it. */
+    @Experimental
     public record StopRequest(String organisation, AccountId account, Halt halt) {}
 
     /** The stop requests for one contract. */
-    public record StopRequests(List<StopRequest> all) {}
+    record StopRequests(List<StopRequest> all) {}
 
     /** Lists the stop requests for a contract, including those that are not seconded or have expired. */
+    @Experimental
     public record StopRequestsFor(@MaxBytes(64) String contract) implements Query<List<StopRequest>> {}
 
     /** Reverts with {@link Stopped} while a contract is paused. */
+    @Experimental
     public record RequireRunning(
             @MaxBytes(64) String contract, @MaxBytes(64) String call, Instant at) implements Query<Void> {}
 
     /** An organisation has requested an emergency stop. */
+    @Experimental
     public record StopWanted(Veto veto, Halt halt) implements Event {}
 
     /** An organisation has withdrawn its stop requests. */
+    @Experimental
     public record StopEnded(Veto veto) implements Event {}
 
     /** The contract, or this call, is paused. */
@@ -234,21 +242,23 @@ public final class AccessContract extends RecordContract {
             in = "en",
             value = "An emergency stop lasts at most 30 days, and cannot pause the contracts that govern the ledger.")
     @Label(in = "nl", value = "Een stop eindigt binnen 30 dagen, en bestuurscontracten kunnen niet stoppen.")
-    public record CannotStop() implements Reason {}
+    record CannotStop() implements Reason {}
 
     /** The contract has reached its limit of emergency stop requests: 8 per organisation, or 128 in total. */
     @Label(in = "en", value = "There are too many requests to stop this contract. Withdraw some first.")
     @Label(in = "nl", value = "Er zijn te veel stopverzoeken voor dit contract. Trek er eerst enkele in.")
-    public record TooManyRequests() implements Reason {}
+    record TooManyRequests() implements Reason {}
 
     /** Granting {@link #ROOT} or {@link #STOPPER}, or setting an admin role, requires a governance proposal. */
     @Label(in = "en", value = "This requires a governance proposal.")
     @Label(in = "nl", value = "De bestuurders moeten hier samen over beslissen.")
+    @Experimental
     public record GovernorsOnly() implements Reason {}
 
     /** A stopper must be admitted for the organisation that it represents. */
     @Label(in = "en", value = "{account} is not an admitted account of {organisation}.")
     @Label(in = "nl", value = "{account} is geen toegelaten account van {organisation}.")
+    @Experimental
     public record NotOfOrganisation(
             AccountId account, @MaxBytes(64) String organisation) implements Reason {}
 
@@ -260,31 +270,36 @@ public final class AccessContract extends RecordContract {
     /** The contract or call to pause does not exist. */
     @Label(in = "en", value = "The ledger has no contract {contract} with a call \"{call}\".")
     @Label(in = "nl", value = "Het grootboek heeft geen contract {contract} met een aanroep \"{call}\".")
-    public record UnknownCall(
+    record UnknownCall(
             @MaxBytes(64) String contract, @MaxBytes(64) String call) implements Reason {}
 
     /** The governors are the ultimate admin of {@link #ROOT} and cannot lose that role. */
     @Label(in = "en", value = "The governors cannot lose the role root.")
     @Label(in = "nl", value = "De bestuurders kunnen de rol root niet verliezen.")
+    @Experimental
     public record LastAdmin() implements Reason {}
 
     /** A role was granted on these terms. */
     @Label(in = "en", value = "{holder.account} got the role {holder.role}.")
     @Label(in = "nl", value = "{holder.account} kreeg de rol {holder.role}.")
+    @Experimental
     public record Granted(Holder holder, Terms terms) implements Event {}
 
     /** A role was revoked. */
     @Label(in = "en", value = "{holder.account} lost the role {holder.role}.")
     @Label(in = "nl", value = "{holder.account} verloor de rol {holder.role}.")
+    @Experimental
     public record Revoked(Holder holder) implements Event {}
 
     /** A role's admin role has changed. */
+    @Experimental
     public record AdminRoleSet(
             @MaxBytes(32) String role, @MaxBytes(32) String admin) implements Event {}
 
     /** The account lacks the role in this scope, its amount limit is too low, or the role has expired. */
     @Label(in = "en", value = "This needs the role {role} in \"{scope}\" for an amount of {amount}.")
     @Label(in = "nl", value = "Hiervoor is de rol {role} nodig in \"{scope}\", voor een bedrag van {amount}.")
+    @Experimental
     public record MissingRole(
             AccountId account,
             @MaxBytes(32) String role,
@@ -292,9 +307,11 @@ public final class AccessContract extends RecordContract {
             Amount amount) implements Reason {}
 
     /** Table key for looking up a role's admin role. */
+    @Experimental
     public record Role(@MaxBytes(32) String name) {}
 
     /** Table key for a contract's emergency stops. */
+    @Experimental
     public record Target(@MaxBytes(64) String contract) {}
 
     private final StateMap<Holder, Terms> holders = table("holders", Holder.class, Terms.class);

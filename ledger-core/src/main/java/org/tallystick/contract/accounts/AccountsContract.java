@@ -23,6 +23,7 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Transaction;
+import org.tallystick.support.Experimental;
 
 /**
  * Built-in contract for key rotation and social recovery. An account changes its own keys; if they are lost, more than half of
@@ -81,26 +82,31 @@ public final class AccountsContract extends RecordContract {
     public record Complete(AccountId account, Keys keys) implements Call<Void> {}
 
     /** Returns an account's current keys. */
+    @Experimental
     public record KeysOf(AccountId account) implements Query<Keys> {}
 
     /** Returns an account's keys at the start of a block. Its calls in that block were signed with these or the next block's keys. */
     public record KeysAt(AccountId account, long height) implements Query<Keys> {}
 
     /** Returns an account's public encryption key. */
+    @Experimental
     public record EncryptionKeyOf(AccountId account) implements Query<Optional<Bytes>> {}
 
     /** Lists the recovery requests for an account. */
+    @Experimental
     public record RequestsFor(AccountId account) implements Query<List<Request>> {}
 
     /** An account's keys were changed. */
     @Label(in = "en", value = "{account} has new keys.")
     @Label(in = "nl", value = "{account} heeft nieuwe sleutels.")
+    @Experimental
     public record KeysChanged(AccountId account) implements Event {}
 
     /** A delegate has requested new keys; the account can object until the given time. */
     public record RecoveryRequested(AccountId account, AccountId delegate, Instant until) implements Event {}
 
     /** An account vetoed its recovery. */
+    @Experimental
     public record RecoveryStopped(AccountId account) implements Event {}
 
     /** The keys, key order, threshold or delegates are invalid. */
@@ -110,21 +116,24 @@ public final class AccountsContract extends RecordContract {
     @Label(
             in = "nl",
             value = "Een account heeft 1 tot 16 sleutels in oplopende volgorde, en hoogstens zoveel moeten tekenen.")
-    public record ImpossibleKeys() implements Reason {}
+    record ImpossibleKeys() implements Reason {}
 
     /** The keys have already changed in this block. */
     @Label(in = "en", value = "The keys were changed a moment ago. Try again.")
     @Label(in = "nl", value = "De sleutels zijn zojuist gewijzigd. Probeer het opnieuw.")
+    @Experimental
     public record JustChanged() implements Reason {}
 
     /** The sender is not a delegate of the account. */
     @Label(in = "en", value = "Only a delegate of the account can do this.")
     @Label(in = "nl", value = "Alleen een gevolmachtigde van het account kan dit doen.")
+    @Experimental
     public record NotADelegate(AccountId account) implements Reason {}
 
     /** No recovery is ready to be completed. */
     @Label(in = "en", value = "No recovery has both enough approvals from delegates and an elapsed delay.")
     @Label(in = "nl", value = "Er is geen herstel dat genoeg gevolmachtigden steunen en waarvan de tijd gekomen is.")
+    @Experimental
     public record NothingToComplete(AccountId account) implements Reason {}
 
     /**
@@ -132,13 +141,14 @@ public final class AccountsContract extends RecordContract {
      *
      * @param removals the delegate's removal count at the time of the request; a later removal invalidates the request
      */
+    @Experimental
     public record Request(AccountId delegate, Keys keys, Instant from, long removals) {}
 
     /** Table key for a recovery request. */
-    public record Delegate(AccountId account, AccountId delegate) {}
+    record Delegate(AccountId account, AccountId delegate) {}
 
     /** Key of the history table: an account, and the height until which its keys were valid. */
-    public record Until(AccountId account, long height) {}
+    record Until(AccountId account, long height) {}
 
     private final StateMap<Until, Keys> history = table("history", Until.class, Keys.class);
     private final StateMap<AccountId, Bytes> encryptionKeys = lookup("encryptionKeys", AccountId.class, Bytes.class);

@@ -36,6 +36,7 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Transaction;
+import org.tallystick.support.Experimental;
 
 /**
  * Built-in contract for four-eyes approval. An {@link Office} has a keyless account, which executes calls only after one person
@@ -292,126 +293,138 @@ public final class ApprovalsContract extends RecordContract {
     }
 
     /** Key of the {@code enrolments} and {@code devices} tables. */
-    public record Enrolment(@MaxBytes(64) String scope, AccountId account) {}
+    record Enrolment(@MaxBytes(64) String scope, AccountId account) {}
 
     /** An account's enrolment: the person, the registrar and the time. */
-    public record EnrolledAs(Hash person, AccountId registrar, Instant since) {}
+    record EnrolledAs(Hash person, AccountId registrar, Instant since) {}
 
     /** Key of the {@code failures} table. */
-    public record StepOfOrder(Hash order, int index) {}
+    record StepOfOrder(Hash order, int index) {}
 
     /** Looks up an order by id. */
     public record OrderOf(Hash order) implements Query<Optional<Order>> {}
 
     /** Returns the reason a step failed, or empty if it has not failed. */
+    @Experimental
     public record FailureOf(Hash order, int index) implements Query<Optional<StepFailure>> {}
 
     /** Returns the person an account is enrolled as in exactly this scope. */
+    @Experimental
     public record PersonOf(@MaxBytes(64) String scope, AccountId account) implements Query<Optional<Hash>> {}
 
     /** Looks up an office by its account; available once the office has its first order. */
+    @Experimental
     public record OfficeOf(AccountId account) implements Query<Optional<Office>> {}
 
     /** An account was bound to a person. */
     @Label(in = "en", value = "{sender} enrolled {account} as the person {person}.")
     @Label(in = "nl", value = "{sender} schreef {account} in als de persoon {person}.")
+    @Experimental
     public record Enrolled(@MaxBytes(64) String scope, AccountId account, Hash person) implements Event {}
 
     /** An order was prepared and is awaiting approval. */
     @Label(in = "en", value = "The person {person} prepared the order {order} (\"{kind}\").")
     @Label(in = "nl", value = "De persoon {person} bereidde de opdracht {order} (\"{kind}\") voor.")
+    @Experimental
     public record OrderPrepared(
             Hash order, Office office, @MaxBytes(48) String kind, Hash person) implements Event {}
 
     /** An order was approved and may run. */
     @Label(in = "en", value = "The person {person} approved the order {order}.")
     @Label(in = "nl", value = "De persoon {person} keurde de opdracht {order} goed.")
+    @Experimental
     public record OrderApproved(Hash order, Hash person) implements Event {}
 
     /** An order was rejected; no further step runs. */
     @Label(in = "en", value = "The person {person} rejected the order {order}.")
     @Label(in = "nl", value = "De persoon {person} wees de opdracht {order} af.")
+    @Experimental
     public record OrderRejected(Hash order, Hash person) implements Event {}
 
     /** A step has succeeded, and emitted the preceding events in the receipt. The order is complete when no steps are left. */
     @Label(in = "en", value = "A step of the order {order} was executed; {left} to go.")
     @Label(in = "nl", value = "Een stap van de opdracht {order} is uitgevoerd; nog {left} te gaan.")
+    @Experimental
     public record StepDone(Hash order, int index, int left, AccountId office) implements Event {}
 
     /** A step has reverted. The order continues, and is complete when no steps are left. */
     @Label(in = "en", value = "A step of the order {order} had no effect ({failure.code}); {left} to go.")
     @Label(in = "nl", value = "Een stap van de opdracht {order} had geen effect ({failure.code}); nog {left} te gaan.")
+    @Experimental
     public record StepFailed(Hash order, int index, int left, StepFailure failure) implements Event {}
 
     /** The call is allowed only as part of an order or proposal. */
     @Label(in = "en", value = "One person must prepare this, and another must approve it.")
     @Label(in = "nl", value = "Eén persoon moet dit voorbereiden, en een ander moet het goedkeuren.")
+    @Experimental
     public record NeedsApproval() implements Reason {}
 
     /** No registrar has bound the signer to a person in the office's scope. */
     @Label(in = "en", value = "{account} is not enrolled in \"{scope}\".")
     @Label(in = "nl", value = "{account} is niet ingeschreven in \"{scope}\".")
-    public record NotEnrolled(@MaxBytes(64) String scope, AccountId account) implements Reason {}
+    record NotEnrolled(@MaxBytes(64) String scope, AccountId account) implements Reason {}
 
     /** The account is bound to another person. */
     @Label(in = "en", value = "{account} is enrolled as another person.")
     @Label(in = "nl", value = "{account} is ingeschreven als een andere persoon.")
-    public record AlreadyEnrolled(AccountId account) implements Reason {}
+    record AlreadyEnrolled(AccountId account) implements Reason {}
 
     /** The approver and the preparer are the same person. */
     @Label(in = "en", value = "Another person than the preparer must approve.")
     @Label(in = "nl", value = "Een ander dan de voorbereider moet goedkeuren.")
+    @Experimental
     public record SamePerson() implements Reason {}
 
     /** No order has this id. */
     @Label(in = "en", value = "There is no order {order}.")
     @Label(in = "nl", value = "Er is geen opdracht {order}.")
-    public record UnknownOrder(Hash order) implements Reason {}
+    record UnknownOrder(Hash order) implements Reason {}
 
     /** The approval's office or hash does not match the order, or the step differs from the approved one. */
     @Label(in = "en", value = "This differs from what was prepared.")
     @Label(in = "nl", value = "Dit wijkt af van wat is voorbereid.")
-    public record NotAsPrepared() implements Reason {}
+    record NotAsPrepared() implements Reason {}
 
     /** The order's state does not allow this call. */
     @Label(in = "en", value = "This is not possible now; the state of the order is: {state}.")
     @Label(in = "nl", value = "Dit kan nu niet; de status van de opdracht is: {state}.")
+    @Experimental
     public record WrongOrderState(OrderState state) implements Reason {}
 
     /** The order has expired. */
     @Label(in = "en", value = "The order expired at {expiresAt}.")
     @Label(in = "nl", value = "De opdracht is verlopen op {expiresAt}.")
-    public record OrderExpired(Instant expiresAt) implements Reason {}
+    record OrderExpired(Instant expiresAt) implements Reason {}
 
     /** The order would stay open for longer than {@link #MAX_OPEN}. */
     @Label(in = "en", value = "An order expires within 30 days.")
     @Label(in = "nl", value = "Een opdracht verloopt binnen 30 dagen.")
-    public record OpenTooLong() implements Reason {}
+    record OpenTooLong() implements Reason {}
 
     /** The person or office has reached its limit of open orders. */
     @Label(in = "en", value = "There are {limit} open orders already. Finish or reject some first.")
     @Label(in = "nl", value = "Er staan al {limit} opdrachten open. Rond er eerst enkele af, of wijs ze af.")
-    public record TooManyOrders(int limit) implements Reason {}
+    record TooManyOrders(int limit) implements Reason {}
 
     /** The step has already run, or an earlier step is still pending. */
     @Label(in = "en", value = "This step is out of sequence; {next} steps have run.")
     @Label(in = "nl", value = "Deze stap is niet aan de beurt; er zijn {next} stappen geweest.")
-    public record NotNextStep(int next) implements Reason {}
+    record NotNextStep(int next) implements Reason {}
 
     /** On a permissioned ledger, an office can act only while its account is admitted. */
     @Label(in = "en", value = "The office's account {account} is not admitted.")
     @Label(in = "nl", value = "Het account {account} van het bureau is niet toegelaten.")
-    public record OfficeNotAdmitted(AccountId account) implements Reason {}
+    record OfficeNotAdmitted(AccountId account) implements Reason {}
 
     /** A {@link Run} is part of a proposal, or its transaction lists attachments. */
     @Label(in = "en", value = "A step needs a transaction of its own, without attachments.")
     @Label(in = "nl", value = "Een stap vraagt een eigen transactie, zonder bijlagen.")
-    public record NeedsOwnTransaction() implements Reason {}
+    record NeedsOwnTransaction() implements Reason {}
 
     /** The events or results of a step exceed the limits of a receipt. */
     @Label(in = "en", value = "The step has more than 63 events or 4,000 bytes of return values.")
     @Label(in = "nl", value = "De stap geeft meer dan 63 meldingen of 4.000 bytes antwoord.")
-    public record StepTooLarge() implements Reason {}
+    record StepTooLarge() implements Reason {}
 
     /** Has no settings. */
     public ApprovalsContract() {

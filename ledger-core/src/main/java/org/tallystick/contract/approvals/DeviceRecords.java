@@ -14,6 +14,7 @@ import org.tallystick.contract.Statement;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
+import org.tallystick.support.Experimental;
 
 /**
  * Device records of {@link ApprovalsContract}, which prevent a registrar from creating fake persons.
@@ -92,9 +93,11 @@ public final class DeviceRecords {
     }
 
     /** Whether an account is a confirmed device or is vouched for by one. */
+    @Experimental
     public record IsConfirmed(@MaxBytes(64) String scope, AccountId account) implements Query<Boolean> {}
 
     /** The confirmation state of a device. */
+    @Experimental
     public enum DeviceState {
         /** No confirmations yet. */
         @Label(in = "en", value = "waits for two persons")
@@ -120,20 +123,23 @@ public final class DeviceRecords {
      * @param confirmers the confirmers' devices; empty if confirmed by governance. For a half-confirmed device, the signing key
      * @param since when the device entered this state
      */
-    public record Device(DeviceState state, @MaxItems(2) List<AccountId> confirmers, Instant since) {}
+    record Device(DeviceState state, @MaxItems(2) List<AccountId> confirmers, Instant since) {}
 
     /** A device was added, confirmed or withdrawn. */
     @Label(in = "en", value = "The device {device} in \"{scope}\": {state}.")
     @Label(in = "nl", value = "Het apparaat {device} in \"{scope}\": {state}.")
+    @Experimental
     public record DeviceChanged(@MaxBytes(64) String scope, AccountId device, DeviceState state) implements Event {}
 
     /** No confirmed device vouches for the signer. */
     @Label(in = "en", value = "No confirmed device vouches for {account}.")
     @Label(in = "nl", value = "Geen bevestigd apparaat staat in voor {account}.")
+    @Experimental
     public record NotConfirmed(AccountId account) implements Reason {}
 
     /** {@link AppointDevice} was sent outside a proposal. */
     @Label(in = "en", value = "Only the governors confirm a device without two colleagues.")
     @Label(in = "nl", value = "Alleen de bestuurders bevestigen een apparaat zonder twee collega's.")
+    @Experimental
     public record AppointmentNeedsGovernors() implements Reason {}
 }

@@ -18,6 +18,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 import org.tallystick.model.PublicKey;
+import org.tallystick.support.Experimental;
 
 /**
  * The calls, queries, events and revert reasons of {@link AttachmentsContract}. Unless stated otherwise, calls are restricted
@@ -81,6 +82,7 @@ public final class AttachmentRecords {
      * field requires, and rolls it back if that call reverts. From any other sender, even in a batch or proposal, it reverts
      * with {@code only-for-the-ledger}.
      */
+    @Experimental
     public record Register(
             Deposit deposit,
             @MaxBytes(64) String kind,
@@ -99,24 +101,28 @@ public final class AttachmentRecords {
      */
     @Label(in = "en", value = "Cancel erasure order {order}.")
     @Label(in = "nl", value = "Trek wisopdracht {order} in.")
+    @Experimental
     public record CallOff(long order) implements Call<Void> {}
 
     /**
      * Activates one of an organisation's due orders, or else issues one order for attachments whose retention period has
      * expired. Any account may call it; the organisation's custodians do so automatically.
      */
+    @Experimental
     public record Expire(@MaxBytes(64) String organisation) implements Call<Void> {}
 
     /**
      * Changes an attachment's retention deadline, for example when a benefit ends. It cannot be shortened to fall within the
      * cancellation period.
      */
+    @Experimental
     public record KeepUntil(Hash commitment, Instant until) implements Call<Void> {}
 
     /**
      * Places or lifts a legal hold for a case. Requires the {@code legal-hold} role. The reference must not identify a person.
      * A new hold cancels pending orders.
      */
+    @Experimental
     public record SetHold(
             Hash commitment, @Published @MaxBytes(64) String reference, boolean frozen) implements Call<Void> {}
 
@@ -130,6 +136,7 @@ public final class AttachmentRecords {
      */
     @Label(in = "en", value = "Register this node's store, and that it stores attachments for {holdsFor}.")
     @Label(in = "nl", value = "Noteer de opslag van deze node, en dat die bijlagen bewaart voor {holdsFor}.")
+    @Experimental
     public record CheckIn(
             StoreMark store,
             boolean lossDeclared,
@@ -141,27 +148,34 @@ public final class AttachmentRecords {
      */
     @Label(in = "en", value = "Confirm that this node has executed the first {upTo} erasure orders in effect.")
     @Label(in = "nl", value = "Noteer dat deze node de eerste {upTo} geldende wisopdrachten heeft uitgevoerd.")
+    @Experimental
     public record Confirm(long upTo, Hash turnHash) implements Call<Void> {}
 
     /**
      * Commits the Merkle root of a custodian's access log for a past day, counted from 1970 in UTC. Allowed once per day of the
      * log.
      */
+    @Experimental
     public record AnchorLog(long day, LogRoot log) implements Call<Void> {}
 
     /** Returns an attachment's registry entry, even after erasure. */
+    @Experimental
     public record EntryOf(Hash commitment) implements Query<Optional<Registration>> {}
 
     /** Returns entries in registration order, from a 0-based index. */
+    @Experimental
     public record EntriesFrom(long number) implements Query<List<Registration>> {}
 
     /** Returns the entries about a data subject, ordered by commitment. */
+    @Experimental
     public record EntriesAbout(AccountId subject, Optional<Hash> after) implements Query<List<Registration>> {}
 
     /** Queries the rules of a data class. */
+    @Experimental
     public record RulesOf(DataClass dataClass) implements Query<ClassRules> {}
 
     /** Returns the entry if the account may read the attachment for the given purpose; reverts otherwise. */
+    @Experimental
     public record RequireReader(
             Hash commitment, AccountId reader, @MaxBytes(32) String purpose, Instant at)
             implements Query<Registration> {}
@@ -170,15 +184,19 @@ public final class AttachmentRecords {
     public record ReceiptOf(long order) implements Query<Optional<ErasureReceipt>> {}
 
     /** Returns the access log root that a node's account committed for a day. */
+    @Experimental
     public record LogRootOf(AccountId node, long day) implements Query<Optional<LogRoot>> {}
 
     /** Returns the order with the given activation sequence number ({@code turn}), counted from 1. */
+    @Experimental
     public record OrderInTurn(long turn) implements Query<Optional<ErasureOrder>> {}
 
     /** Returns the registry's status for a node's account. */
+    @Experimental
     public record DutiesOf(AccountId node) implements Query<Duties> {}
 
     /** Returns the organisations that a node stores for and for which {@link Expire} has an effect at the given time. */
+    @Experimental
     public record DueFor(AccountId node, Instant now) implements Query<List<String>> {}
 
     /** A read grant: role, purpose and expiry. */
@@ -206,6 +224,7 @@ public final class AttachmentRecords {
      * @param invited listed nodes that have not consented; they have no obligations and receive no new attachments
      * @param grants the read grants
      */
+    @Experimental
     public record ClassRules(
             int days, int callOffHours, List<Custodian> holders, List<Custodian> invited, List<ReadGrant> grants) {
         /** Returns the current custodians, which receive new attachments. */
@@ -374,6 +393,7 @@ public final class AttachmentRecords {
      * @param id random, chosen when the store is created
      * @param generation incremented at each start and after new attachments, so an older copy has a lower value
      */
+    @Experimental
     public record StoreMark(Hash id, long generation) {
         /** The mark of a node that has no store yet. */
         public static final StoreMark NONE = new StoreMark(Hash.ZERO, 0);
@@ -390,9 +410,11 @@ public final class AttachmentRecords {
     }
 
     /** The number of access log entries of a day, and their RFC 6962 Merkle root. */
+    @Experimental
     public record LogRoot(long readings, Hash root) {}
 
     /** The total numbers of entries, issued orders and activated orders. */
+    @Experimental
     public record Totals(long entries, long orders, long turns) {}
 
     /**
@@ -404,6 +426,7 @@ public final class AttachmentRecords {
      * @param holdsFor from its last {@link CheckIn}
      * @param revisions the number of changes that may have made it a custodian of earlier entries
      */
+    @Experimental
     public record Duties(
             Totals totals, Optional<Long> confirmed, StoreMark store, List<String> holdsFor, long revisions) {}
 
@@ -415,82 +438,93 @@ public final class AttachmentRecords {
     /** A pending order was cancelled, by a call or by a legal hold. */
     @Label(in = "en", value = "Erasure order {order} was cancelled.")
     @Label(in = "nl", value = "Wisopdracht {order} is ingetrokken.")
+    @Experimental
     public record ErasureCalledOff(long order) implements Event {}
 
     /** An attachment's retention period was shortened. */
     @Label(in = "en", value = "The term of {commitment} was shortened to {until}.")
     @Label(in = "nl", value = "De bewaartermijn van {commitment} is verkort tot {until}.")
+    @Experimental
     public record TermShortened(Hash commitment, Instant until) implements Event {}
 
     /** The retention period for a class's future attachments was shortened. */
     @Label(in = "en", value = "New attachments of {dataClass.name} are now kept for only {days} days.")
     @Label(in = "nl", value = "Nieuwe bijlagen van {dataClass.name} worden nog maar {days} dagen bewaard.")
+    @Experimental
     public record ClassTermShortened(DataClass dataClass, int days) implements Event {}
 
     /** A class's cancellation period was shortened. */
     @Label(in = "en", value = "The cancellation period of {dataClass.name} was shortened to {hours} hours.")
     @Label(in = "nl", value = "De intrektermijn van {dataClass.name} is verkort tot {hours} uur.")
+    @Experimental
     public record CallOffShortened(DataClass dataClass, int hours) implements Event {}
 
     /** The sender's operator has declared its attachment store lost. */
     @Label(in = "en", value = "The node with the account {node} has lost its store of attachments.")
     @Label(in = "nl", value = "De node met het account {node} is zijn opslag van bijlagen kwijt.")
+    @Experimental
     public record LossDeclared(AccountId node) implements Event {}
 
     /** An erasure order has taken effect. */
     @Label(in = "en", value = "Erasure order {order} was given by {cause}. Attachments: {count}.")
     @Label(in = "nl", value = "Wisopdracht {order} is gegeven door {cause}. Bijlagen: {count}.")
+    @Experimental
     public record ErasureOrdered(long order, ErasureCause cause, int count) implements Event {}
 
     /** The class has not been created with {@link SetClass}. */
     @Label(in = "en", value = "{dataClass.organisation} has no retention class {dataClass.name}.")
     @Label(in = "nl", value = "{dataClass.organisation} heeft geen bewaarklasse {dataClass.name}.")
+    @Experimental
     public record UnknownClass(DataClass dataClass) implements Reason {}
 
     /** A class lists too few nodes, or too few custodians have signed for a deposit. */
     @Label(in = "en", value = "This needs two members' nodes as custodians, one of the responsible organisation.")
     @Label(in = "nl", value = "Hiervoor zijn twee nodes van leden nodig, een van de verantwoordelijke organisatie.")
-    public record NoCustody() implements Reason {}
+    record NoCustody() implements Reason {}
 
     /** The deposit terms do not match the call. */
     @Label(in = "en", value = "The attachment is too old, or of another sender or kind.")
     @Label(in = "nl", value = "De bijlage is te oud, of van een andere afzender of soort.")
+    @Experimental
     public record WrongDeposit() implements Reason {}
 
     /** The old version has already been replaced, or has a different record type, data class or subject. */
     @Label(in = "en", value = "Only the newest version of the same kind, class and person can be replaced.")
     @Label(in = "nl", value = "Alleen de nieuwste versie van dezelfde soort, klasse en persoon is te vervangen.")
-    public record CannotReplace() implements Reason {}
+    record CannotReplace() implements Reason {}
 
     /** No final call has referenced the attachment. */
     @Label(in = "en", value = "There is no attachment {commitment}.")
     @Label(in = "nl", value = "Er is geen bijlage {commitment}.")
-    public record UnknownAttachment(Hash commitment) implements Reason {}
+    record UnknownAttachment(Hash commitment) implements Reason {}
 
     /** An active erasure order covers the attachment. */
     @Label(in = "en", value = "This was erased by order {order}.")
     @Label(in = "nl", value = "Dit is gewist door opdracht {order}.")
+    @Experimental
     public record AlreadyErased(long order) implements Reason {}
 
     /** A pending erasure order covers the attachment. */
     @Label(in = "en", value = "Order {order} erases this already, unless it is cancelled.")
     @Label(in = "nl", value = "Opdracht {order} wist dit al, tenzij die wordt ingetrokken.")
+    @Experimental
     public record AlreadyOrdered(long order) implements Reason {}
 
     /** An {@link Erase} spans several classes, one of which has a cancellation period. */
     @Label(in = "en", value = "A cancellable order must list attachments of one class only.")
     @Label(in = "nl", value = "Een opdracht die in te trekken is, noemt bijlagen van maar één klasse.")
-    public record MixedClasses() implements Reason {}
+    record MixedClasses() implements Reason {}
 
     /** The order is not pending, its cancellation period has expired, or only the governors may cancel it. */
     @Label(in = "en", value = "Order {order} is not pending, or this account cannot cancel it.")
     @Label(in = "nl", value = "Opdracht {order} is niet in afwachting, of dit account kan die niet intrekken.")
+    @Experimental
     public record CannotCallOff(long order) implements Reason {}
 
     /** {@link KeepUntil} would set a deadline within the cancellation period. */
     @Label(in = "en", value = "The cancellation period lets this term end on {earliest} at the earliest.")
     @Label(in = "nl", value = "Door de intrektermijn kan deze bewaartermijn niet eindigen voor {earliest}.")
-    public record TooSoon(Instant earliest) implements Reason {}
+    record TooSoon(Instant earliest) implements Reason {}
 
     /** A {@link CheckIn} reports a different or older store without declaring a loss. */
     @Label(
@@ -499,26 +533,29 @@ public final class AttachmentRecords {
     @Label(
             in = "nl",
             value = "Deze node had een andere of nieuwere opslag van bijlagen. De beheerder moet het verlies melden.")
+    @Experimental
     public record StoreLost() implements Reason {}
 
     /** A legal hold forbids the erasure. */
     @Label(in = "en", value = "{commitment} is frozen for the legal case {reference}, and cannot be erased.")
     @Label(in = "nl", value = "{commitment} is bevroren voor de rechtszaak {reference} en kan niet worden gewist.")
+    @Experimental
     public record UnderLegalHold(
             Hash commitment, @MaxBytes(64) String reference) implements Reason {}
 
     /** No grant covers the reader and purpose, or the retention period has expired. */
     @Label(in = "en", value = "This account may not read this for the purpose {purpose}, or no longer.")
     @Label(in = "nl", value = "Dit account mag dit niet of niet meer lezen voor het doel {purpose}.")
+    @Experimental
     public record MayNotRead(@MaxBytes(32) String purpose) implements Reason {}
 
     /** No class lists the sending node, or its {@link Confirm} or {@link AnchorLog} has an invalid sequence number or day. */
     @Label(in = "en", value = "Only a custodian can report this: for an existing order, or once for a past day.")
     @Label(in = "nl", value = "Alleen een houder kan dit zeggen, over een bestaande opdracht of een voorbije dag.")
-    public record WrongWord() implements Reason {}
+    record WrongWord() implements Reason {}
 
     /** Too many custodians, grants or legal holds, or an empty order. */
     @Label(in = "en", value = "This list has 1 to {max} items.")
     @Label(in = "nl", value = "Deze lijst heeft 1 tot {max} regels.")
-    public record OutOfBounds(int max) implements Reason {}
+    record OutOfBounds(int max) implements Reason {}
 }

@@ -87,6 +87,7 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
+import org.tallystick.support.Experimental;
 
 /**
  * Built-in smart contract that registers off-chain attachments. It stores commitments and rules, never content.
@@ -124,12 +125,15 @@ public final class AttachmentsContract extends RecordContract {
      * Withdraws the sender's deposits, for example after a revert. No call can reference them afterwards, so custodians erase
      * them immediately and reclaim the space. Deposits that a call has already referenced are unaffected.
      */
+    @Experimental
     public record WithdrawDeposits(@MaxItems(16) List<Deposit> deposits) implements Call<Void> {}
 
     /** Returns the withdrawals after a sequence number, in order. Those of expired deposits may be missing. */
+    @Experimental
     public record WithdrawalsAfter(long number) implements Query<List<Withdrawal>> {}
 
     /** A withdrawn deposit. Numbering starts at 1. */
+    @Experimental
     public record Withdrawal(long number, Hash commitment, Instant validUntil) {}
 
     /** The state key for an organisation responsible for a data class. */

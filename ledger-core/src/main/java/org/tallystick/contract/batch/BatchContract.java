@@ -28,6 +28,7 @@ import org.tallystick.model.MaxItems;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.Transaction;
+import org.tallystick.support.Experimental;
 
 /**
  * Built-in contract that dispatches atomic batches and scheduled calls to other contracts.
@@ -82,6 +83,7 @@ public final class BatchContract extends RecordContract {
      */
     @Label(in = "en", value = "Make several calls, all or none.")
     @Label(in = "nl", value = "Voer meerdere opdrachten uit, alle of geen.")
+    @Experimental
     public record Batch(@MaxItems(MAX_CALLS) List<Part> calls) implements Call<List<Bytes>> {
         /** Checks the number of calls. */
         public Batch {
@@ -153,16 +155,19 @@ public final class BatchContract extends RecordContract {
     @Label(
             in = "nl",
             value = "De opdrachten geven samen meer dan 64 meldingen of 4096 bytes antwoord; stuur er minder.")
+    @Experimental
     public record ReceiptFull() implements Reason {}
 
     /** An earlier call in the batch revoked or transferred the sender's membership. */
     @Label(in = "en", value = "An earlier call has removed the sender from its organisation.")
     @Label(in = "nl", value = "Een eerdere opdracht heeft de afzender uit zijn organisatie verwijderd.")
+    @Experimental
     public record SenderRemoved() implements Reason {}
 
     /** A proposal cannot call this contract. */
     @Label(in = "en", value = "A proposal cannot contain a batch. List the calls directly.")
     @Label(in = "nl", value = "Een voorstel noemt zijn opdrachten zelf.")
+    @Experimental
     public record InProposal() implements Reason {}
 
     /** The typed results of the calls in a batch. Immutable. */

@@ -17,8 +17,10 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
+import org.tallystick.support.Experimental;
 
 /** Computes the configuration that results from the changes of a proposal. Stateless and thread-safe. */
+@Experimental
 public final class ConfigChanges {
 
     private ConfigChanges() {}

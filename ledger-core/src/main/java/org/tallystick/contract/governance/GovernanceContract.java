@@ -35,6 +35,7 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
+import org.tallystick.support.Experimental;
 
 /**
  * Built-in contract for on-chain governance. Governors vote on proposals, which contain calls to any contract or a
@@ -85,19 +86,23 @@ public final class GovernanceContract extends RecordContract {
     public record Execute(AccountId proposer, Hash proposal) implements Call<Void> {}
 
     /** Keeper query: returns the proposals ready for {@link Execute} at the given block time and height. */
+    @Experimental
     public record Due(Instant now, long height) implements Query<List<Execute>> {}
 
     /** Returns the governors, the latest change and the open proposals. The configurations omit voting powers. */
+    @Experimental
     public record Status() implements Query<GovernanceStatus> {}
 
     /** A proposal was submitted. */
     @Label(in = "en", value = "{sender} made a proposal.")
     @Label(in = "nl", value = "{sender} deed een voorstel.")
+    @Experimental
     public record Proposed(Hash proposal) implements Event {}
 
     /** Another governor approved a proposal. */
     @Label(in = "en", value = "{sender} approved a proposal.")
     @Label(in = "nl", value = "{sender} keurde een voorstel goed.")
+    @Experimental
     public record Approved(Hash proposal) implements Event {}
 
     /** A proposal is approved, and can be cancelled until its timelock expires. */
@@ -108,15 +113,18 @@ public final class GovernanceContract extends RecordContract {
     /** A proposal has lost its approval. If it is approved again, its timelock restarts. */
     @Label(in = "en", value = "{sender} cancelled a proposal.")
     @Label(in = "nl", value = "{sender} blies een voorstel af.")
+    @Experimental
     public record CalledOff(Hash proposal) implements Event {}
 
     /** A new validator has caught up. */
+    @Experimental
     public record CaughtUp(PublicKey validator) implements Event {}
 
     /**
      * A change was scheduled; {@code configuration} is the hash of the configuration that takes effect after block
      * {@code boundary}.
      */
+    @Experimental
     public record Scheduled(long boundary, Hash configuration) implements Event {}
 
     /** A proposal was executed. */
@@ -135,49 +143,51 @@ public final class GovernanceContract extends RecordContract {
     /** The call is allowed only in a proposal. */
     @Label(in = "en", value = "This requires a governance proposal.")
     @Label(in = "nl", value = "De bestuurders moeten hier samen over beslissen.")
-    public record NeedsProposal() implements Reason {}
+    record NeedsProposal() implements Reason {}
 
     /** The sender is not a governor. */
     @Label(in = "en", value = "Only governors can do this.")
     @Label(in = "nl", value = "Alleen bestuurders kunnen dit doen.")
-    public record NotAGovernor() implements Reason {}
+    record NotAGovernor() implements Reason {}
 
     /** No such proposal is open. */
     @Label(in = "en", value = "Account {proposer} has no open proposal {proposal}.")
     @Label(in = "nl", value = "Account {proposer} heeft geen open voorstel {proposal}.")
-    public record UnknownProposal(AccountId proposer, Hash proposal) implements Reason {}
+    record UnknownProposal(AccountId proposer, Hash proposal) implements Reason {}
 
     /** The proposal belongs to another epoch, has expired, or is valid for too long. */
     @Label(in = "en", value = "The proposal is for epoch {epoch} until {validUntil}, and is not valid now.")
     @Label(in = "nl", value = "Het voorstel is voor tijdvak {epoch} tot {validUntil}, en telt nu niet.")
-    public record ProposalVoid(long epoch, Instant validUntil) implements Reason {}
+    record ProposalVoid(long epoch, Instant validUntil) implements Reason {}
 
     /** The changes are incompatible with the active configuration or the engine; {@code LedgerGovernance.preview} reports why. */
     @Label(in = "en", value = "The changes are incompatible with the active configuration or the consensus engine.")
     @Label(in = "nl", value = "De wijzigingen passen niet bij wat nu geldt, of niet bij het consensusprotocol.")
-    public record ImpossibleChange() implements Reason {}
+    record ImpossibleChange() implements Reason {}
 
     /** A change has been scheduled and not yet taken effect. */
     @Label(in = "en", value = "Another change takes effect after block {boundary}.")
     @Label(in = "nl", value = "Een andere wijziging gaat in na blok {boundary}.")
-    public record ChangeUnderWay(long boundary) implements Reason {}
+    record ChangeUnderWay(long boundary) implements Reason {}
 
     /** No open proposal adds a validator with this key and node. */
     @Label(in = "en", value = "No open proposal adds this validator.")
     @Label(in = "nl", value = "Geen open voorstel voegt deze validator toe.")
-    public record NotExpected(PublicKey validator) implements Reason {}
+    record NotExpected(PublicKey validator) implements Reason {}
 
     /** The readiness statement is stale, valid for too long, for a different chain, or not signed by its key. */
     @Label(in = "en", value = "The statement does not show that the validator follows this ledger.")
     @Label(in = "nl", value = "De verklaring toont niet dat de validator dit grootboek volgt.")
-    public record NotReady() implements Reason {}
+    record NotReady() implements Reason {}
 
     /** The proposal is still waiting for approvals, its execution time, or a new validator to become ready. */
     @Label(in = "en", value = "The proposal lacks approvals, or is waiting for its delay or a new validator.")
     @Label(in = "nl", value = "Het voorstel mist goedkeuringen, of wacht op zijn tijd of een nieuwe validator.")
+    @Experimental
     public record NotDecided(int approvals) implements Reason {}
 
     /** Table key for a readiness statement. */
+    @Experimental
     public record Candidate(PublicKey key, NodeId node) {
         static Candidate of(Validator validator) {
             return new Candidate(validator.key(), validator.node());

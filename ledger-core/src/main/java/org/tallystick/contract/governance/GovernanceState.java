@@ -17,8 +17,10 @@ import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.ValidatorSet;
+import org.tallystick.support.Experimental;
 
 /** Direct access to the governance contract's state, for nodes, the genesis and recoveries. */
+@Experimental
 public final class GovernanceState {
     private static final GovernanceContract TABLES = new GovernanceContract();
 

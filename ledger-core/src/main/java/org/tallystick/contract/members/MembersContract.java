@@ -52,6 +52,7 @@ import org.tallystick.model.MaxItems;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
+import org.tallystick.support.Experimental;
 
 /**
  * Built-in permissioning contract that admits and removes organisations, nodes and accounts. On a ledger that lists it, only
@@ -126,6 +127,7 @@ public final class MembersContract extends RecordContract {
     /** Signed statement with which an account selects the only organisation whose gatekeepers may admit it. */
     @Label(in = "en", value = "Let only {organisation} admit this account.")
     @Label(in = "nl", value = "Laat alleen {organisation} dit account toelaten.")
+    @Experimental
     public record OrganisationChoice(
             @MaxBytes(64) String organisation, long number, Instant validUntil, Optional<AccountId> submitter)
             implements Statement {}
@@ -137,6 +139,7 @@ public final class MembersContract extends RecordContract {
      */
     @Label(in = "en", value = "Submit that {signed.signer} chooses the organisation {signed.statement.organisation}.")
     @Label(in = "nl", value = "Dien in dat {signed.signer} de organisatie {signed.statement.organisation} kiest.")
+    @Experimental
     public record ChooseOrganisation(Signed<OrganisationChoice> signed) implements Call<Void> {}
 
     /** Returns all organisations and their nodes. */
@@ -146,6 +149,7 @@ public final class MembersContract extends RecordContract {
     public record OrganisationOf(AccountId account) implements Query<Optional<String>> {}
 
     /** Reverts with {@link QuorumLost} unless a quorum of the given validator nodes is admitted. */
+    @Experimental
     public record RequireQuorum(@MaxItems(400) List<NodeId> nodes, int quorum) implements Query<Void> {
         /** Creates the query for a validator set; with voting powers, it uses the worst-case quorum size. */
         public RequireQuorum(ValidatorSet validators) {
@@ -154,38 +158,45 @@ public final class MembersContract extends RecordContract {
     }
 
     /** An organisation was admitted or removed. */
+    @Experimental
     public record OrganisationChanged(@MaxBytes(64) String name, boolean admitted) implements Event {}
 
     /** A node was admitted or removed. */
+    @Experimental
     public record NodeChanged(@MaxBytes(64) String organisation, NodeId node, boolean admitted) implements Event {}
 
     /** An account was admitted or removed. */
+    @Experimental
     public record AccountChanged(@MaxBytes(64) String organisation, AccountId account, boolean admitted)
             implements Event {}
 
     /** No such organisation is admitted. */
     @Label(in = "en", value = "The organisation {name} is not a member.")
     @Label(in = "nl", value = "De organisatie {name} is geen lid.")
+    @Experimental
     public record UnknownOrganisation(@MaxBytes(64) String name) implements Reason {}
 
     /** The node or account belongs to, or has chosen, a different organisation. */
     @Label(in = "en", value = "This belongs to the organisation \"{name}\".")
     @Label(in = "nl", value = "Dit hoort bij de organisatie \"{name}\".")
+    @Experimental
     public record OtherOrganisation(@MaxBytes(64) String name) implements Reason {}
 
     /** The node or account to remove is not admitted. */
     @Label(in = "en", value = "This node or account is not admitted.")
     @Label(in = "nl", value = "Deze node of dit account is niet toegelaten.")
-    public record NotAMember() implements Reason {}
+    record NotAMember() implements Reason {}
 
     /** The ledger would stall. */
     @Label(in = "en", value = "Only {admitted} validators would have an admitted node, and {quorum} must agree.")
     @Label(in = "nl", value = "Slechts {admitted} validators hebben dan een toegelaten node; {quorum} zijn nodig.")
+    @Experimental
     public record QuorumLost(int admitted, int quorum) implements Reason {}
 
     /** A gatekeeper tried to remove a validator's node. */
     @Label(in = "en", value = "Only the governors can remove the node of the validator {name}.")
     @Label(in = "nl", value = "Alleen de bestuurders kunnen de node van de validator {name} verwijderen.")
+    @Experimental
     public record NodeOfValidator(@MaxBytes(64) String name) implements Reason {}
 
     /** The organisation or account to remove is still a validator or governor. */
@@ -199,12 +210,13 @@ public final class MembersContract extends RecordContract {
      */
     @Label(in = "en", value = "The name looks too much like that of the member {member}.")
     @Label(in = "nl", value = "De naam lijkt te veel op die van het lid {member}.")
+    @Experimental
     public record ConfusableName(@MaxBytes(64) String member) implements Reason {}
 
     /** The directory is full. */
     @Label(in = "en", value = "A ledger has at most 400 organisations with 32 nodes each, and 1,000 in all.")
     @Label(in = "nl", value = "Een grootboek heeft hoogstens 400 organisaties met elk 32 nodes, en 1.000 in totaal.")
-    public record DirectoryFull() implements Reason {}
+    record DirectoryFull() implements Reason {}
 
     final StateValue<Directory> directory = value("directory", Directory.class);
 

@@ -22,8 +22,10 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
+import org.tallystick.support.Experimental;
 
 /** Direct access to the members contract's state, for nodes and the genesis. */
+@Experimental
 public final class MembersState {
     private static final MembersContract TABLES = new MembersContract();
 

@@ -12,6 +12,7 @@ import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.MaxBytes;
+import org.tallystick.support.Experimental;
 
 /**
  * The {@link MembersContract} records for setting and querying quotas.
@@ -151,9 +152,11 @@ public final class QuotaRecords {
     public record QuotaOf(AccountId account) implements Query<List<QuotaUse>> {}
 
     /** The governors have set an organisation's quota, or the default if the payer is empty. */
+    @Experimental
     public record QuotaSet(Optional<Payer> payer, Optional<Quota> quota) implements Event {}
 
     /** An organisation has set an account's limit, or the per-account default if the account is empty. */
+    @Experimental
     public record AccountQuotaSet(@MaxBytes(64) String organisation, Optional<AccountId> account, Optional<Quota> quota)
             implements Event {}
 
@@ -165,6 +168,7 @@ public final class QuotaRecords {
     /** An ordinary account tried to set an organisation's quota. */
     @Label(in = "en", value = "Only the governors can set the quota of an organisation.")
     @Label(in = "nl", value = "Alleen de bestuurders kunnen het quotum van een organisatie instellen.")
+    @Experimental
     public record QuotaNeedsGovernors() implements Reason {}
 
     /**

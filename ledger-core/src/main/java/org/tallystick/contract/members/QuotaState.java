@@ -12,8 +12,10 @@ import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.contract.members.QuotaRecords.Usage;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.support.Experimental;
 
 /** Reads and updates quotas in the members contract's state. */
+@Experimental
 public final class QuotaState {
     private static final MembersContract TABLES = new MembersContract();
     private static final Quota RESERVED = new Quota(QuotaRecords.RESERVED_BYTES_PER_DAY, Quota.MAX);

@@ -32,6 +32,7 @@ import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
+import org.tallystick.support.Experimental;
 
 /**
  * Built-in contract for deploying and upgrading contracts, and upgrading the protocol, on a running ledger.
@@ -65,6 +66,7 @@ public final class RegistryContract extends RecordContract {
      */
     @Label(in = "en", value = "Upload a part of the code {code}.")
     @Label(in = "nl", value = "Upload een deel van de code {code}.")
+    @Experimental
     public record UploadPart(
             Hash code,
             int size,
@@ -103,9 +105,11 @@ public final class RegistryContract extends RecordContract {
      */
     @Label(in = "en", value = "Remove the upload of the code {code}.")
     @Label(in = "nl", value = "Verwijder de upload van de code {code}.")
+    @Experimental
     public record RemoveUpload(AccountId uploader, Hash code) implements Call<Void> {}
 
     /** Returns an account's unreleased uploads. */
+    @Experimental
     public record UploadsOf(AccountId uploader) implements Query<List<Upload>> {}
 
     /**
@@ -116,6 +120,7 @@ public final class RegistryContract extends RecordContract {
      * @param received the bytes received so far
      * @param parts the number of parts received
      */
+    @Experimental
     public record Upload(AccountId uploader, Hash code, int size, int received, int parts) {
         /** Whether all parts have been uploaded. */
         public boolean isComplete() {
@@ -136,10 +141,10 @@ public final class RegistryContract extends RecordContract {
     }
 
     /** All unreleased uploads. */
-    public record Uploads(List<Upload> all) {}
+    record Uploads(List<Upload> all) {}
 
     /** Table key for an uploaded part; {@code index} is zero-based. */
-    public record PartKey(AccountId uploader, Hash code, int index) {}
+    record PartKey(AccountId uploader, Hash code, int index) {}
 
     /**
      * Pending or active code.
@@ -148,15 +153,17 @@ public final class RegistryContract extends RecordContract {
      * @param proposal the id of the proposal that released it
      * @param approvers the governors that approved the release, even after it passed; their nodes need no further consent
      */
-    public record ReleasedCode(Upload upload, Hash proposal, List<AccountId> approvers) {}
+    record ReleasedCode(Upload upload, Hash proposal, List<AccountId> approvers) {}
 
     /** The releases of an executed proposal. */
-    public record Releases(List<Release> all) {}
+    record Releases(List<Release> all) {}
 
     /** Returns the releases of an executed proposal, which governors can still approve; empty for any other id. */
+    @Experimental
     public record ReleasesOf(Hash proposal) implements Query<List<Release>> {}
 
     /** Returns the id of the proposal that released pending or active code. */
+    @Experimental
     public record ProposalOfCode(Hash code) implements Query<Optional<Hash>> {}
 
     /** Cancels a pending release. Allowed only in a proposal. */
@@ -170,12 +177,14 @@ public final class RegistryContract extends RecordContract {
      * @param release the approved release
      * @param carries false retracts an announcement
      */
+    @Experimental
     public record Announce(Release release, boolean carries) implements Call<Void> {}
 
     /**
      * Records that a grace period has elapsed. Validators send it automatically, because an idle ledger would otherwise produce
      * no block that activates the release.
      */
+    @Experimental
     public record EndGracePeriod(Release release) implements Call<Void> {}
 
     /** Returns the active and pending versions. */
@@ -240,9 +249,11 @@ public final class RegistryContract extends RecordContract {
     }
 
     /** A release was approved. */
+    @Experimental
     public record Released(Release release) implements Event {}
 
     /** A release was cancelled. */
+    @Experimental
     public record Cancelled(Release release) implements Event {}
 
     /** The sender is not authorised to make this call. */
@@ -250,51 +261,59 @@ public final class RegistryContract extends RecordContract {
     @Label(
             in = "nl",
             value = "Een bestuurder uploadt code, de bestuurders brengen die samen uit, en validators melden die.")
+    @Experimental
     public record WrongSender() implements Reason {}
 
     /** The version is not higher than the active one. */
     @Label(in = "en", value = "Version {version} is active; a release needs a higher one.")
     @Label(in = "nl", value = "Versie {version} geldt al; een nieuwe versie moet hoger zijn.")
+    @Experimental
     public record NotNewer(int version) implements Reason {}
 
     /** Another version of the contract is pending. */
     @Label(in = "en", value = "Version {version} is pending. Wait for it, or cancel it.")
     @Label(in = "nl", value = "Versie {version} komt eraan. Wacht daarop, of annuleer die.")
+    @Experimental
     public record ReleaseUnderWay(int version) implements Reason {}
 
     /** The contract is part of the protocol. */
     @Label(in = "en", value = "The contract {name} changes only with the protocol.")
     @Label(in = "nl", value = "Het contract {name} verandert alleen met het protocol.")
+    @Experimental
     public record PartOfProtocol(@MaxBytes(64) String name) implements Reason {}
 
     /** The registry is full. */
     @Label(in = "en", value = "A ledger has at most 256 contracts and 16 pending versions.")
     @Label(in = "nl", value = "Een grootboek heeft hoogstens 256 contracten en 16 komende versies.")
-    public record RegistryFull() implements Reason {}
+    record RegistryFull() implements Reason {}
 
     /** No version with this name, number and code is pending. */
     @Label(in = "en", value = "No such version of {name} is pending.")
     @Label(in = "nl", value = "Zo een versie van {name} komt er niet aan.")
+    @Experimental
     public record UnknownRelease(@MaxBytes(64) String name) implements Reason {}
 
     /** The grace period has not elapsed yet. */
     @Label(in = "en", value = "The grace period of {name} has not elapsed yet.")
     @Label(in = "nl", value = "De wachttijd van {name} is nog niet verstreken.")
-    public record InGracePeriod(@MaxBytes(64) String name) implements Reason {}
+    record InGracePeriod(@MaxBytes(64) String name) implements Reason {}
 
     /** No governor has uploaded code with this hash, or the upload was removed. */
     @Label(in = "en", value = "The code {code} is not uploaded.")
     @Label(in = "nl", value = "De code {code} is niet geüpload.")
+    @Experimental
     public record CodeNotUploaded(Hash code) implements Reason {}
 
     /** Parts of the code are missing. */
     @Label(in = "en", value = "Only {received} of the {size} bytes of the code {code} are uploaded.")
     @Label(in = "nl", value = "Slechts {received} van de {size} bytes van de code {code} zijn geüpload.")
+    @Experimental
     public record CodeIncomplete(Hash code, int received, int size) implements Reason {}
 
     /** The part is not the next one in the sender's upload. */
     @Label(in = "en", value = "The next part begins at byte {offset} of {size}.")
     @Label(in = "nl", value = "Het volgende deel begint bij byte {offset} van {size}.")
+    @Experimental
     public record UnexpectedPart(int offset, int size) implements Reason {}
 
     /** The uploaded bytes do not match the declared hash. */
@@ -304,16 +323,19 @@ public final class RegistryContract extends RecordContract {
     @Label(
             in = "nl",
             value = "De geüploade bytes hebben de hash {found}, niet {stated}. Verwijder de upload en begin opnieuw.")
+    @Experimental
     public record WrongHash(Hash stated, Hash found) implements Reason {}
 
     /** The uploaded bytes are not an encoded {@link ContractCode}. */
     @Label(in = "en", value = "The bytes with the hash {code} are not the code of a contract.")
     @Label(in = "nl", value = "De bytes met de hash {code} zijn geen code van een contract.")
+    @Experimental
     public record MalformedCode(Hash code) implements Reason {}
 
     /** The code is already pending or active, and needs no upload. */
     @Label(in = "en", value = "The code {code} is released already.")
     @Label(in = "nl", value = "De code {code} is al uitgebracht.")
+    @Experimental
     public record AlreadyReleased(Hash code) implements Reason {}
 
     /** The per-governor or total upload limit has been reached. */
@@ -321,25 +343,29 @@ public final class RegistryContract extends RecordContract {
     @Label(
             in = "nl",
             value = "Een bestuurder heeft hoogstens 8 uploads van samen 4 MiB. Verwijder er een met RemoveUpload.")
+    @Experimental
     public record TooManyUploads() implements Reason {}
 
     /** The release has no code hash, which is required unless the contract is built in. */
     @Label(in = "en", value = "The release of {name} needs the hash of its code.")
     @Label(in = "nl", value = "Voor het uitbrengen van {name} is de hash van de code nodig.")
+    @Experimental
     public record CodeNeeded(@MaxBytes(64) String name) implements Reason {}
 
     /** The code's contract name or version does not match the release. */
     @Label(in = "en", value = "The code is that of version {version} of {name}.")
     @Label(in = "nl", value = "De code is die van versie {version} van {name}.")
+    @Experimental
     public record OtherCode(@MaxBytes(64) String name, int version) implements Reason {}
 
     /** The schema is malformed or incompatible with existing data; a preview shows the details. */
     @Label(in = "en", value = "The schema of {name} is malformed, or does not fit its earlier versions.")
     @Label(in = "nl", value = "Het schema van {name} is ongeldig, of past niet bij de eerdere versies.")
+    @Experimental
     public record SchemaConflict(@MaxBytes(64) String name) implements Reason {}
 
     /** The key of a pending version. */
-    public record Name(@MaxBytes(64) String name) {}
+    record Name(@MaxBytes(64) String name) {}
 
     final StateValue<Versions> versions = value("versions", Versions.class);
     final StateMap<Name, Progress> progress = lookup("progress", Name.class, Progress.class);

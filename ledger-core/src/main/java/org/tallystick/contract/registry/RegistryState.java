@@ -25,8 +25,10 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
+import org.tallystick.support.Experimental;
 
 /** Direct access to the registry's state, for nodes, the genesis and end-of-block processing. */
+@Experimental
 public final class RegistryState {
     private static final RegistryContract TABLES = new RegistryContract();
 

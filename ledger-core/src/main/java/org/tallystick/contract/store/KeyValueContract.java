@@ -26,6 +26,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.MaxBytes;
+import org.tallystick.support.Experimental;
 
 /**
  * The built-in contract with named key-value stores. Any writer of a store may create a key, and then owns it. Versions come from
@@ -84,6 +85,7 @@ public final class KeyValueContract extends RecordContract {
      */
     @Label(in = "en", value = "Delete the key {key} from the store {store}.")
     @Label(in = "nl", value = "Verwijder de sleutel {key} uit de opslag {store}.")
+    @Experimental
     public record Delete(
             @MaxBytes(MAX_NAME) String store,
             @MaxBytes(MAX_KEY) String key,
@@ -98,6 +100,7 @@ public final class KeyValueContract extends RecordContract {
     /** Transfers a key to another account, and returns its new version. For the owner of the key or of the store. */
     @Label(in = "en", value = "Make {owner} the owner of the key {key} in the store {store}.")
     @Label(in = "nl", value = "Maak {owner} eigenaar van de sleutel {key} in de opslag {store}.")
+    @Experimental
     public record SetKeyOwner(
             @MaxBytes(MAX_NAME) String store,
             @MaxBytes(MAX_KEY) String key,
@@ -111,6 +114,7 @@ public final class KeyValueContract extends RecordContract {
     /** Allows an account to create keys and change its own, or revokes that. For the owner of the store. */
     @Label(in = "en", value = "Account {account} {allowed} write to the store {store}.")
     @Label(in = "nl", value = "Account {account} {allowed} schrijven in de opslag {store}.")
+    @Experimental
     public record SetWriter(@MaxBytes(MAX_NAME) String store, AccountId account, boolean allowed)
             implements Call<Void> {
         /** Checks the name. */
@@ -122,6 +126,7 @@ public final class KeyValueContract extends RecordContract {
     /** Makes every account a writer, or only the owner and the listed writers. For the owner of the store. */
     @Label(in = "en", value = "Let {open} write to the store {store}.")
     @Label(in = "nl", value = "Laat {open} schrijven in de opslag {store}.")
+    @Experimental
     public record SetOpen(@MaxBytes(MAX_NAME) String store, boolean open) implements Call<Void> {
         /** Checks the name. */
         public SetOpen {
@@ -132,6 +137,7 @@ public final class KeyValueContract extends RecordContract {
     /** Transfers a store, but none of its keys. For its owner, and for the governors unless the name is reserved. */
     @Label(in = "en", value = "Make {owner} the owner of the store {store}.")
     @Label(in = "nl", value = "Maak {owner} eigenaar van de opslag {store}.")
+    @Experimental
     public record SetOwner(@MaxBytes(MAX_NAME) String store, AccountId owner) implements Call<Void> {
         /** Checks the name. */
         public SetOwner {
@@ -156,6 +162,7 @@ public final class KeyValueContract extends RecordContract {
      * @param after the {@code next} of the previous page; it starts with the prefix
      * @param limit from 1 to {@link StoreRecords#MAX_PAGE_SIZE}; a page of large values is shorter
      */
+    @Experimental
     public record ListKeys(
             @MaxBytes(MAX_NAME) String store,
             @MaxBytes(MAX_KEY) String prefix,
@@ -174,6 +181,7 @@ public final class KeyValueContract extends RecordContract {
     }
 
     /** Returns who may write; empty if the name is free. */
+    @Experimental
     public record AccessTo(@MaxBytes(MAX_NAME) String store) implements Query<Optional<WriteAccess>> {}
 
     /**
@@ -217,6 +225,7 @@ public final class KeyValueContract extends RecordContract {
     @Label(
             in = "nl",
             value = "De sleutel {key} heeft versie {actual}, niet {expected}. Lees hem en probeer het opnieuw.")
+    @Experimental
     public record VersionMismatch(@MaxBytes(MAX_KEY) String key, long expected, long actual) implements Reason {}
 
     /** The key belongs to another account. */
@@ -226,11 +235,13 @@ public final class KeyValueContract extends RecordContract {
     @Label(
             in = "nl",
             value = "De sleutel {key} is van account {owner}. Vraag om overdracht, of kies een andere sleutel.")
+    @Experimental
     public record NotTheKeyOwner(@MaxBytes(MAX_KEY) String key, AccountId owner) implements Reason {}
 
     /** A key that does not exist cannot be transferred. */
     @Label(in = "en", value = "The key {key} does not exist.")
     @Label(in = "nl", value = "De sleutel {key} bestaat niet.")
+    @Experimental
     public record UnknownKey(@MaxBytes(MAX_KEY) String key) implements Reason {}
 
     /** The key of the table {@code entries}. */

@@ -25,6 +25,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
+import org.tallystick.support.Experimental;
 
 /**
  * The built-in contract with named append-only logs. No call changes or removes an entry. Entries are state, so they can be read
@@ -62,6 +63,7 @@ public final class LogContract extends RecordContract {
     /** Allows an account to append, or revokes that. For the owner. */
     @Label(in = "en", value = "Account {account} {allowed} append to the log {log}.")
     @Label(in = "nl", value = "Account {account} {allowed} schrijven in het logboek {log}.")
+    @Experimental
     public record SetWriter(@MaxBytes(MAX_NAME) String log, AccountId account, boolean allowed) implements Call<Void> {
         /** Checks the name. */
         public SetWriter {
@@ -72,6 +74,7 @@ public final class LogContract extends RecordContract {
     /** Allows every account to append, or only the owner and the listed writers. For the owner. */
     @Label(in = "en", value = "Let {open} append to the log {log}.")
     @Label(in = "nl", value = "Laat {open} schrijven in het logboek {log}.")
+    @Experimental
     public record SetOpen(@MaxBytes(MAX_NAME) String log, boolean open) implements Call<Void> {
         /** Checks the name. */
         public SetOpen {
@@ -82,6 +85,7 @@ public final class LogContract extends RecordContract {
     /** Transfers a log to another account. For the owner, and for the governors unless the name is reserved. */
     @Label(in = "en", value = "Make {owner} the owner of the log {log}.")
     @Label(in = "nl", value = "Maak {owner} eigenaar van het logboek {log}.")
+    @Experimental
     public record SetOwner(@MaxBytes(MAX_NAME) String log, AccountId owner) implements Call<Void> {
         /** Checks the name. */
         public SetOwner {
@@ -104,6 +108,7 @@ public final class LogContract extends RecordContract {
      * @param from the index of the first
      * @param limit from 1 to {@link StoreRecords#MAX_PAGE_SIZE}; a page of large entries is shorter
      */
+    @Experimental
     public record Read(@MaxBytes(MAX_NAME) String log, long from, int limit) implements Query<Page> {
         /** Checks the name and the numbers. */
         public Read {
@@ -114,9 +119,11 @@ public final class LogContract extends RecordContract {
     }
 
     /** Returns the number of entries; 0 if the log does not exist. */
+    @Experimental
     public record SizeOf(@MaxBytes(MAX_NAME) String log) implements Query<Long> {}
 
     /** Returns who may append; empty if the name is free. */
+    @Experimental
     public record AccessTo(@MaxBytes(MAX_NAME) String log) implements Query<Optional<WriteAccess>> {}
 
     /**
@@ -129,6 +136,7 @@ public final class LogContract extends RecordContract {
     /** An entry was appended. Its text or bytes are included up to {@link Content#MAX_BYTES_IN_EVENT}; else both are empty. */
     @Label(in = "en", value = "{account} appended entry {index} to the log {log}.")
     @Label(in = "nl", value = "{account} voegde regel {index} toe aan het logboek {log}.")
+    @Experimental
     public record Appended(
             @MaxBytes(MAX_NAME) String log,
             long index,
@@ -145,6 +153,7 @@ public final class LogContract extends RecordContract {
             in = "nl",
             value = "Het volgende nummer in het logboek {log} is {actual}, niet {expected}. Lees het logboek en probeer"
                     + " het opnieuw.")
+    @Experimental
     public record IndexMismatch(@MaxBytes(MAX_NAME) String log, long expected, long actual) implements Reason {}
 
     /** The key of the table {@code entries}. */

@@ -5,6 +5,7 @@ import org.tallystick.contract.Reason;
 import org.tallystick.internal.text.TextBounds;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.MaxBytes;
+import org.tallystick.support.Experimental;
 
 /**
  * The names, limits and revert reasons that {@link LogContract} and {@link KeyValueContract} share.
@@ -12,6 +13,7 @@ import org.tallystick.model.MaxBytes;
  * <p>A log or store belongs to the first account that writes to its name. A name that starts with an account id and a slash is
  * reserved for that account.
  */
+@Experimental
 public final class StoreRecords {
     /** The maximum length of the name of a log or store. */
     public static final int MAX_NAME = 120;
@@ -23,7 +25,7 @@ public final class StoreRecords {
     public static final int FULL_PAGE_BYTES = 256 << 10;
 
     /** The key of a table with one row per log or store. */
-    public record Name(@MaxBytes(MAX_NAME) String name) {}
+    record Name(@MaxBytes(MAX_NAME) String name) {}
 
     /** The sender may not write to this log or store. */
     @Label(

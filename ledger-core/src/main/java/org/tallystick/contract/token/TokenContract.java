@@ -19,6 +19,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
+import org.tallystick.support.Experimental;
 
 /**
  * The built-in token contract: accounts issue assets and transfer amounts. An account can issue only its own assets, since
@@ -80,21 +81,25 @@ public final class TokenContract extends RecordContract {
     public record BalanceOf(Hash asset, AccountId account) implements Query<Amount> {}
 
     /** Issuer, symbol and supply of an asset. */
+    @Experimental
     public record AssetOf(Hash asset) implements Query<Optional<Asset>> {}
 
     /** An amount was minted; {@code supply} is the new total supply. */
     @Label(in = "en", value = "{sender} issued {amount} {asset} to {to}.")
     @Label(in = "nl", value = "{sender} gaf {amount} {asset} uit aan {to}.")
+    @Experimental
     public record Issued(Hash asset, AccountId to, Amount amount, Amount supply) implements Event {}
 
     /** An amount was transferred. */
     @Label(in = "en", value = "{from} transferred {amount} {asset} to {to}.")
     @Label(in = "nl", value = "{from} maakte {amount} {asset} over naar {to}.")
+    @Experimental
     public record Transferred(Hash asset, AccountId from, AccountId to, Amount amount) implements Event {}
 
     /** The asset was never issued. */
     @Label(in = "en", value = "Asset {asset} was never issued.")
     @Label(in = "nl", value = "Bezit {asset} is nooit uitgegeven.")
+    @Experimental
     public record UnknownAsset(Hash asset) implements Reason {}
 
     /** An asset's stored metadata. */

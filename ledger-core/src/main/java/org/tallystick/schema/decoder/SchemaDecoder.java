@@ -24,8 +24,10 @@ import org.tallystick.schema.ContractSchema.Table;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
+import org.tallystick.support.Experimental;
 
 /** Decodes a contract's calls, results, events and state using only its schema. Thread-safe. */
+@Experimental
 public final class SchemaDecoder {
     private static final int MAX_KEY_BYTES = 255;
 

@@ -1,6 +1,9 @@
 package org.tallystick.spi.consensus;
 
+import org.tallystick.support.Experimental;
+
 /** The result of {@link Effect.Check}. */
+@Experimental
 public sealed interface CheckResult {
     /**
      * The block is well-formed, executing it gives the header's roots, and its timestamp is not too far ahead: it may be voted for.

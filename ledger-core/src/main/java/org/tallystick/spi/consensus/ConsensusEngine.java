@@ -2,6 +2,7 @@ package org.tallystick.spi.consensus;
 
 import org.tallystick.model.Parameters;
 import org.tallystick.model.ValidatorSet;
+import org.tallystick.support.Experimental;
 
 /**
  * A pluggable consensus engine. Constructors must have no side effects; one instance may serve several nodes. See
@@ -26,6 +27,7 @@ public interface ConsensusEngine {
      * another model, a node does not open if the engine {@linkplain #supportsReconfiguration supports reconfiguration} or the
      * validators have unequal powers.
      */
+    @Experimental
     default FaultModel faultModel() {
         return FaultModel.BYZANTINE_THIRD;
     }
@@ -53,6 +55,7 @@ public interface ConsensusEngine {
     FinalityVerifier finalityVerifier(Parameters parameters);
 
     /** Returns the engine's header validation rule, applied in addition to the ledger's; none by default. Stateless. */
+    @Experimental
     default HeaderRule headerRule(Parameters parameters) {
         return HeaderRule.NONE;
     }
@@ -77,15 +80,18 @@ public interface ConsensusEngine {
     }
 
     /** Verifies evidence that {@link Effect.ReportEquivocation} reported on any node; by default rejects all. Stateless. */
+    @Experimental
     default EvidenceVerifier evidenceVerifier() {
         return EvidenceVerifier.NONE;
     }
 
     /** Returns the hooks for test tools; none by default. Stateless. */
+    @Experimental
     default EngineInspector inspector() {
         return EngineInspector.NONE;
     }
 
     /** A new protocol instance for one node. It does nothing until it handles {@link EngineEvent.Start}. */
+    @Experimental
     ConsensusProtocol create(EngineContext context);
 }

@@ -3,6 +3,7 @@ package org.tallystick.spi.consensus;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.tallystick.model.NodeId;
+import org.tallystick.support.Experimental;
 
 /**
  * A consensus protocol as a deterministic state machine: events in, effects out. It has no threads, sockets, clock, files or
@@ -14,6 +15,7 @@ import org.tallystick.model.NodeId;
  *
  * <p>Handlers must not block, or throw on network input. An exception puts the node into the FAILED state.
  */
+@Experimental
 public interface ConsensusProtocol {
     /** Handles one event. */
     void handle(EngineEvent event, Consumer<Effect> effects);

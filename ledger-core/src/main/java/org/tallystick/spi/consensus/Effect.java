@@ -8,11 +8,13 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.storage.SigningPosition;
+import org.tallystick.support.Experimental;
 
 /**
  * An action that a consensus protocol asks the node to perform (a command object). A protocol does no I/O itself: it emits
  * effects, and receives their results as {@link EngineEvent}s. See {@link ConsensusProtocol} for the execution order.
  */
+@Experimental
 public sealed interface Effect {
     /**
      * Append a record to the vote journal.

@@ -8,6 +8,7 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.ValidatorSet;
+import org.tallystick.support.Experimental;
 
 /**
  * The inputs of a protocol instance.
@@ -19,6 +20,7 @@ import org.tallystick.model.ValidatorSet;
  * @param signers the voting keys that this node holds: none for an observer, and more than one while a key is being
  *     replaced
  */
+@Experimental
 public record EngineContext(
         Hash chainId, ValidatorSet validators, Parameters parameters, NodeId self, List<Signer> signers) {
     public EngineContext {

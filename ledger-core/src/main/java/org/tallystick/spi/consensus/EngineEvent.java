@@ -8,8 +8,10 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.storage.SigningWatermark;
 import org.tallystick.spi.storage.VoteJournal;
+import org.tallystick.support.Experimental;
 
 /** An input to a consensus protocol. */
+@Experimental
 public sealed interface EngineEvent {
     /**
      * The first event, once.

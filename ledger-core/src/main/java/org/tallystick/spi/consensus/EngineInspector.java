@@ -6,6 +6,7 @@ import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.tallystick.model.Bytes;
+import org.tallystick.support.Experimental;
 
 /**
  * Lets test tools read an engine's messages, forge them, and choose its leaders. A node never calls it. Each method is optional;
@@ -13,6 +14,7 @@ import org.tallystick.model.Bytes;
  *
  * <p>Stateless and thread-safe. No method may block, or throw on a malformed message.
  */
+@Experimental
 public interface EngineInspector {
 
     /** The inspector of an engine whose messages are opaque. */

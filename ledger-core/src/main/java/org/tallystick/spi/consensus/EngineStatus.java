@@ -1,6 +1,7 @@
 package org.tallystick.spi.consensus;
 
 import java.util.List;
+import org.tallystick.support.Experimental;
 
 /**
  * The state of a protocol.
@@ -17,6 +18,7 @@ import java.util.List;
  * @param canDeclareLoss whether this validator does not vote for lack of a record of its votes, and would after a {@linkplain
  *     org.tallystick.spi.storage.SigningWatermark#afterDeclaredLoss declared loss}. The detail is then the reason
  */
+@Experimental
 public record EngineStatus(
         long epoch,
         long view,

@@ -2,6 +2,7 @@ package org.tallystick.spi.consensus;
 
 import java.util.Objects;
 import org.tallystick.model.LedgerConfig;
+import org.tallystick.support.Experimental;
 
 /**
  * The configuration and epoch boundary that apply after a given block. They depend only on that block and its ancestors, so all
@@ -11,6 +12,7 @@ import org.tallystick.model.LedgerConfig;
  * @param boundary the height of the epoch's last block if a change is approved and that height is still ahead, otherwise 0. The
  *     engine must produce empty blocks up to that height
  */
+@Experimental
 public record EpochInfo(LedgerConfig config, long boundary) {
     public EpochInfo {
         Objects.requireNonNull(config, "config");

@@ -7,9 +7,11 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Evidence;
 import org.tallystick.model.Hash;
 import org.tallystick.model.ValidatorSet;
+import org.tallystick.support.Experimental;
 
 /** Verifies equivocation evidence without a node. Stateless and thread-safe. */
 @FunctionalInterface
+@Experimental
 public interface EvidenceVerifier {
     /** Rejects all evidence; for engines without equivocation. */
     EvidenceVerifier NONE = (evidence, validators, signatures) -> false;

@@ -1,5 +1,7 @@
 package org.tallystick.spi.consensus;
 
+import org.tallystick.support.Experimental;
+
 /**
  * The faults that a consensus engine tolerates: f of n validators, where n ≥ {@code ratio} · f + 1. Health checks, cluster tools
  * and simulations follow it. All counts may also be voting powers.
@@ -7,6 +9,7 @@ package org.tallystick.spi.consensus;
  * @param ratio the number of validators needed for each tolerated fault, 2 to 16
  * @param isByzantine whether a faulty validator may behave arbitrarily; otherwise it may only crash, or lose messages
  */
+@Experimental
 public record FaultModel(int ratio, boolean isByzantine) {
 
     /** Fewer than a third of the validators may be Byzantine: n ≥ 3f + 1. */

@@ -4,11 +4,13 @@ import java.util.Optional;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
 import org.tallystick.model.ValidatorSet;
+import org.tallystick.support.Experimental;
 
 /**
  * An engine's validation rule for a header and its parent, such as the proposer schedule or required work. The node applies it
  * to every block before execution, including during sync. It must be pure and thread-safe, and never throw on bad input.
  */
+@Experimental
 public interface HeaderRule {
     /** Accepts every header. */
     HeaderRule NONE = (validators, parent, header, hash) -> Optional.empty();

@@ -4,6 +4,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.tallystick.model.Bytes;
+import org.tallystick.support.Experimental;
 
 /**
  * One item of a consensus message, such as a proposal, a vote or a certificate, as test tools see it.
@@ -14,6 +15,7 @@ import org.tallystick.model.Bytes;
  * @param value what the item supports, usually starting with a block hash; empty for a vote for no block. Equal statements have
  *     equal values
  */
+@Experimental
 public record MessageItem(String kind, Optional<ViewId> view, OptionalInt signer, Bytes value) {
 
     /** Rejects null components. */

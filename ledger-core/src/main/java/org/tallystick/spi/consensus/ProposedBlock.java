@@ -3,6 +3,7 @@ package org.tallystick.spi.consensus;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.support.Experimental;
 
 /**
  * A block as seen by a consensus engine: a decoded header and an opaque body.
@@ -11,4 +12,5 @@ import org.tallystick.model.Hash;
  * @param hash the header's hash
  * @param body the encoded transactions, see {@code org.tallystick.internal.codec.BlockCodec}
  */
+@Experimental
 public record ProposedBlock(BlockHeader header, Hash hash, Bytes body) {}

@@ -1,11 +1,14 @@
 package org.tallystick.spi.consensus;
 
+import org.tallystick.support.Experimental;
+
 /**
  * Identifies a view: the period of one leader, which some protocols call a round or a term. Ordered by height, then number.
  *
  * @param height the block height if view numbers restart at each height, as in Tendermint; otherwise 0
  * @param number the view number; not negative
  */
+@Experimental
 public record ViewId(long height, long number) implements Comparable<ViewId> {
 
     /** Checks the bounds. */

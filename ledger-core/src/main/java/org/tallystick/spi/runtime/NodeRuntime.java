@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.LongPredicate;
 import java.util.random.RandomGenerator;
+import org.tallystick.support.Experimental;
 import org.tallystick.support.Scheduler;
 
 /**
@@ -12,6 +13,7 @@ import org.tallystick.support.Scheduler;
  *
  * <p>A runtime belongs to one node. {@link #close()} stops its threads.
  */
+@Experimental
 public interface NodeRuntime extends Scheduler, AutoCloseable {
     /** Milliseconds since 1970-01-01T00:00Z. May jump; used only for timestamps and expiry. */
     long wallClockMillis();

@@ -32,6 +32,7 @@ public record NetworkContext(
     public NetworkContext {}
 
     /** Creates a context in which no peer has priority. */
+    @Experimental
     public NetworkContext(
             Hash chainId, int protocolVersion, PrivateKey nodeKey, Predicate<NodeId> admission, NodeRuntime runtime) {
         this(chainId, protocolVersion, nodeKey, admission, node -> false, node -> false, runtime);

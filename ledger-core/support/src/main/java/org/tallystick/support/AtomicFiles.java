@@ -30,6 +30,7 @@ import org.tallystick.support.internal.Interrupts;
  * <p>The methods block, and work on an interrupted thread, whose flag stays set. Permissions and the syncing of directories apply
  * only to POSIX file systems. Thread-safe for different paths.
  */
+@Experimental
 public final class AtomicFiles {
     private static final ThrottledLogger LOG = ThrottledLogger.of(AtomicFiles.class);
 

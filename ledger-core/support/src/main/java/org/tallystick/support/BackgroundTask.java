@@ -23,6 +23,7 @@ import java.util.concurrent.Executor;
  * <p>The owner passes the warning on to the node's health, usually with {@link Builder#reportTo}. The task has no thread or clock
  * of its own, so it runs unchanged in a simulation. Thread-safe; no method blocks.
  */
+@Experimental
 public final class BackgroundTask implements AutoCloseable {
     /** The delay with which a round asks for no further round until the task is woken. */
     public static final Duration UNTIL_WOKEN = ChronoUnit.FOREVER.getDuration();

@@ -9,6 +9,7 @@ import java.util.random.RandomGenerator;
  * @param initial the delay after the first failure; not negative. It is capped like any other delay
  * @param max the longest delay; not negative, and at most 292 years
  */
+@Experimental
 public record Backoff(Duration initial, Duration max) {
     private static final Duration LONGEST = Duration.ofNanos(Long.MAX_VALUE);
 

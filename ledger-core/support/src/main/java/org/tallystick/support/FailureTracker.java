@@ -19,6 +19,7 @@ import org.tallystick.support.internal.Throwables;
  *
  * <p>One thread at a time records outcomes. Any thread may read the state.
  */
+@Experimental
 public final class FailureTracker {
     private static final ThrottledLogger LOG = ThrottledLogger.of(FailureTracker.class);
 

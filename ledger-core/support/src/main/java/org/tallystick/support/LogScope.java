@@ -28,6 +28,7 @@ import org.slf4j.event.Level;
  *
  * <p>Thread-safe. The backend is never called with a lock held.
  */
+@Experimental
 public final class LogScope {
     /** The label with the chain ID, in hexadecimal. */
     public static final String LEDGER = "tallystick.ledger";

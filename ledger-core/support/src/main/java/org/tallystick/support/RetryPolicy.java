@@ -16,6 +16,7 @@ import org.tallystick.support.internal.Throwables;
  *     consulted for an {@link Error}, which is always reported
  * @param sanitizer returns what is logged in place of a failure, whose messages may hold personal data or untrusted text
  */
+@Experimental
 public record RetryPolicy(
         Backoff backoff,
         Function<Throwable, String> warning,

@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A source of one-shot timers. A simulation supplies one that runs on simulated time. Thread-safe. */
 @FunctionalInterface
+@Experimental
 public interface Scheduler {
     /**
      * Runs a task once after a delay, and never within this call. The task must be short and must not block, so it usually only

@@ -13,6 +13,7 @@ import org.tallystick.support.internal.Throwables;
  * Collects the health warnings of a component's background work: those of its {@link BackgroundTask}s, and one for exceptions
  * that escaped any other task. Thread-safe.
  */
+@Experimental
 public final class TaskWarnings implements Thread.UncaughtExceptionHandler {
     private static final Logger LOG = LoggerFactory.getLogger(TaskWarnings.class);
 

@@ -15,6 +15,7 @@ import org.slf4j.event.Level;
  * <p>Messages at INFO and above are counted in a {@link LogScope}, which defines what a repetition is. Repetitions are still
  * logged at DEBUG. Without a scope, every message is logged. Immutable and thread-safe; it blocks if the backend does.
  */
+@Experimental
 public final class ThrottledLogger {
     private final Logger logger;
     private final Supplier<Optional<LogScope>> scope;

@@ -47,6 +47,7 @@ import org.tallystick.model.SafeText;
 import org.tallystick.projection.ProjectionTracker.Status;
 import org.tallystick.projection.SqlPosition.Mark;
 import org.tallystick.schema.decoder.SchemaDecoder;
+import org.tallystick.support.Experimental;
 import org.tallystick.support.ThrottledLogger;
 
 /**
@@ -400,6 +401,7 @@ public final class SqlProjection implements Projection {
     }
 
     @Override
+    @Experimental
     public Erased erased() {
         Status now = status();
         Mark mark = now.verified(); // may refer to a replaced history while the database is failing
@@ -422,6 +424,7 @@ public final class SqlProjection implements Projection {
     }
 
     @Override
+    @Experimental
     public RowPage list(Selection selection) {
         Status now = status();
         Map<String, SqlTable> tables = now.tables();

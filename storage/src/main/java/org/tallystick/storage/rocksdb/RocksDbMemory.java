@@ -4,6 +4,7 @@ import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import org.rocksdb.Cache;
 import org.rocksdb.LRUCache;
+import org.tallystick.support.Experimental;
 
 /**
  * An off-heap memory budget shared by the stores of many ledgers; see {@link RocksDbStorage#sharing}.
@@ -13,6 +14,7 @@ import org.rocksdb.LRUCache;
  *
  * <p>The memory is allocated when the first store opens, and freed when the last one closes. Thread-safe.
  */
+@Experimental
 public final class RocksDbMemory {
     private static final long MIN_BYTES = 16L << 20;
     private static final long MAX_BYTES = 1L << 40;

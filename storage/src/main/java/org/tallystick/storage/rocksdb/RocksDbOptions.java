@@ -1,5 +1,7 @@
 package org.tallystick.storage.rocksdb;
 
+import org.tallystick.support.Experimental;
+
 /**
  * The memory, files and threads that a {@link RocksDbStorage} may use. Durability is not configurable: every commit is synced
  * before it returns.
@@ -11,6 +13,7 @@ package org.tallystick.storage.rocksdb;
  * @param backgroundJobs concurrent flushes and compactions; 1 to 16. They run on a process-wide RocksDB thread pool, which is
  *     sized to the largest requested value and never stops
  */
+@Experimental
 public record RocksDbOptions(long writeBufferBytes, long blockCacheBytes, int maxOpenFiles, int backgroundJobs) {
     private static final long MIB = 1L << 20;
 

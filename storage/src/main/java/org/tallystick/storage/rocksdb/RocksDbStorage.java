@@ -16,6 +16,7 @@ import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.storage.internal.DirectoryLock;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.Experimental;
 import org.tallystick.support.internal.Interrupts;
 
 /**
@@ -57,6 +58,7 @@ public final class RocksDbStorage implements Storage {
     }
 
     /** Creates a storage in a directory, with the given options. */
+    @Experimental
     public static RocksDbStorage at(Path directory, RocksDbOptions options) {
         return new RocksDbStorage(
                 directory,
@@ -81,6 +83,7 @@ public final class RocksDbStorage implements Storage {
     }
 
     /** Returns a copy that shares memory with other stores. The block cache size in its options is then ignored. */
+    @Experimental
     public RocksDbStorage sharing(RocksDbMemory shared) {
         return new RocksDbStorage(directory, options, marker, Objects.requireNonNull(shared, "shared"), quota);
     }
@@ -126,6 +129,7 @@ public final class RocksDbStorage implements Storage {
     }
 
     /** Returns the totals of all stores that this instance has opened. Thread-safe; never blocks. */
+    @Experimental
     public WriteCounts writeCounts() {
         return writeCounter.counts();
     }

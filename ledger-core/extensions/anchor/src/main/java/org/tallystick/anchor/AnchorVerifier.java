@@ -16,6 +16,7 @@ import org.tallystick.model.BlockHeader;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.Proof;
 import org.tallystick.proof.VerificationResult.Verified;
+import org.tallystick.support.Experimental;
 
 /**
  * Verifies the anchor of a proof against the witnesses that the caller trusts. Immutable and thread-safe.
@@ -56,6 +57,7 @@ public final class AnchorVerifier {
      * keys. The confirmed time does not depend on this. It authenticates the checkpoint, since anyone can have a root
      * time-stamped.
      */
+    @Experimental
     public AnchorVerifier signedBy(Collection<VerifierKey> keys) {
         return new AnchorVerifier(witnesses, keys);
     }

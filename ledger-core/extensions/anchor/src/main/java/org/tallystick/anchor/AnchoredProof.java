@@ -9,6 +9,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.proof.Proof;
+import org.tallystick.support.Experimental;
 
 /**
  * A proof file with an optional anchor. The anchor is appended to the unchanged proof, so it can be added or replaced years
@@ -18,6 +19,7 @@ import org.tallystick.proof.Proof;
  * @param proof the bytes of a {@link Proof}; empty for a file that has only an anchor
  * @param evidence empty for a plain proof
  */
+@Experimental
 public record AnchoredProof(Bytes proof, Optional<AnchorEvidence> evidence) {
     /** Rejects null. */
     public AnchoredProof {

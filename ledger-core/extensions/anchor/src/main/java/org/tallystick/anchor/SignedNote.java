@@ -19,6 +19,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;
+import org.tallystick.support.Experimental;
 
 /**
  * A signed note (c2sp.org/signed-note), the format in which transparency logs publish checkpoints. The encoding is canonical.
@@ -27,6 +28,7 @@ import org.tallystick.model.SignatureScheme;
  * @param text ends with a newline, and has no other control characters
  * @param signatures 1 to {@link #MAX_SIGNATURES}; none has been checked before {@link #verify}
  */
+@Experimental
 public record SignedNote(String text, List<Line> signatures) {
     /** The maximum number of signatures in a note. */
     public static final int MAX_SIGNATURES = 100;

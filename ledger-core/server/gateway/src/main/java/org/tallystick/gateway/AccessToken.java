@@ -16,6 +16,7 @@ import org.tallystick.internal.remote.WebOrigins;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.TransactionSignature;
+import org.tallystick.support.Experimental;
 
 /**
  * A self-signed, expiring bearer token that authenticates an account at one gateway. Send its {@link #token()} as
@@ -25,6 +26,7 @@ import org.tallystick.model.TransactionSignature;
  * @param until the expiry, in whole milliseconds; at most {@link #MAX_VALIDITY} ahead of the node's time
  * @param signatures as many as the account requires, each from a different key
  */
+@Experimental
 public record AccessToken(AccountId account, Instant until, List<TransactionSignature> signatures) {
     /** The maximum time until a token expires. */
     public static final Duration MAX_VALIDITY = Duration.ofMinutes(10);

@@ -1,6 +1,7 @@
 package org.tallystick.gateway;
 
 import java.time.Duration;
+import org.tallystick.support.Experimental;
 
 /**
  * The configurable resource limits of a gateway. {@code ledger-core/docs/reference/http-api.md} also lists the fixed limits.
@@ -12,6 +13,7 @@ import java.time.Duration;
  * @param timeout for receiving a request, and for its response; tripled for transaction finality, idle connections and clients
  *     that do not read. At least 100 ms
  */
+@Experimental
 public record GatewayLimits(int connections, int workMillis, Duration timeout) {
     /** 1,000 connections, 100 ms of work per second, and a timeout of 10 s. */
     public static final GatewayLimits DEFAULT = new GatewayLimits(1_000, 100, Duration.ofSeconds(10));

@@ -11,12 +11,14 @@ import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.RevertedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.support.Experimental;
 
 /**
  * A host application's web pages and operations, served under {@code /app/} with the gateway's authentication, limits and
  * content security policy. Pages can import {@code ../tallystick.js} and {@code ../parts.js}, and use {@code ../page.css}.
  * Relative links keep working under a path prefix.
  */
+@Experimental
 public interface WebApplication {
     /**
      * Returns the public files by name, each ending in html, css, js, svg or csv; {@code /app/} serves {@code index.html}.

@@ -20,11 +20,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.tallystick.contract.Contract;
 import org.tallystick.model.LedgerException;
+import org.tallystick.support.Experimental;
 
 /**
  * The {@link NodeExtension}s of a node, and the settings that they and the node declare. {@link NodeSettings} discovers them by
  * default; pass it a registry to choose them explicitly, as in a test. Immutable.
  */
+@Experimental
 public final class ExtensionRegistry {
     /** The setting keys of Tallystick's own extensions, so that an error can name the artifact that is missing. */
     private static final Map<String, List<String>> KEYS_BY_ARTIFACT = Map.of(

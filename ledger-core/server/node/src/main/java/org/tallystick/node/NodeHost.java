@@ -37,6 +37,7 @@ import org.tallystick.node.internal.tenant.TenantNames;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 import org.tallystick.node.internal.tenant.TenantRegistry;
+import org.tallystick.support.Experimental;
 import org.tallystick.support.TaskWarnings;
 import org.tallystick.support.ThrottledLogger;
 
@@ -488,6 +489,7 @@ public final class NodeHost implements AutoCloseable {
     }
 
     /** Returns the collector for background tasks that serve the whole host. Its warnings are among the {@link #warnings()}. */
+    @Experimental
     public TaskWarnings taskWarnings() {
         return threads.warnings();
     }

@@ -66,6 +66,7 @@ import org.tallystick.spi.transport.Transport;
 import org.tallystick.storage.attachments.FileKeyVault;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.Experimental;
 
 /**
  * Builds the components of a node from its settings.
@@ -114,6 +115,7 @@ public final class NodeSettings implements AutoCloseable {
     }
 
     /** Creates settings with the given extensions instead of those on the class path. */
+    @Experimental
     public NodeSettings(
             String prefix,
             Map<Setting, String> given,
@@ -146,6 +148,7 @@ public final class NodeSettings implements AutoCloseable {
     }
 
     /** Returns the node's extensions, with the declarations of all settings. */
+    @Experimental
     public ExtensionRegistry extensions() {
         return extensions;
     }
@@ -183,6 +186,7 @@ public final class NodeSettings implements AutoCloseable {
     }
 
     /** Returns the engines on the class path and in {@link Setting#ENGINE_JARS}. The first call loads them; tenants share them. */
+    @Experimental
     public synchronized EngineRegistry engines() {
         if (host.isPresent()) {
             return host.get().engines();

@@ -14,12 +14,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.Experimental;
 
 /**
  * The values in a node's or tenant's settings file.
  *
  * @param ofApplication by their names after {@code application.}
  */
+@Experimental
 public record SettingsFile(Map<Setting, String> own, Map<String, String> ofApplication) {
     /** The name of the settings file. */
     public static final String NAME = "tallystick.properties";

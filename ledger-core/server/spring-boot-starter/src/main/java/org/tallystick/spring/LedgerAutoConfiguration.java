@@ -39,6 +39,7 @@ import org.tallystick.node.SettingException;
 import org.tallystick.node.internal.JoiningNode;
 import org.tallystick.node.internal.ReadinessService;
 import org.tallystick.projection.SqlProjection;
+import org.tallystick.support.Experimental;
 
 /**
  * Auto-configuration for an embedded node, driven by the {@code tallystick.*} properties. Every {@link Contract} bean registers
@@ -61,6 +62,7 @@ import org.tallystick.projection.SqlProjection;
     LedgerHealth.ForBoot4.class,
     LedgerMeters.OfLedger.class
 })
+@Experimental
 public final class LedgerAutoConfiguration {
     private static final String PREFIX = StarterProperties.PREFIX;
 

@@ -13,6 +13,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
+import org.tallystick.support.Experimental;
 
 /**
  * A smart contract that stores anchors: checkpoints of the ledger's history, with time stamps from external witnesses.
@@ -51,6 +52,7 @@ public final class Anchors extends RecordContract {
      * @param time when the digest existed
      * @param expires the earliest expiry of a certificate in the evidence; empty if there is none
      */
+    @Experimental
     public record Stamp(
             @Published @MaxBytes(MAX_NAME) String kind,
             @Published @MaxBytes(MAX_NAME) String witness,
@@ -67,6 +69,7 @@ public final class Anchors extends RecordContract {
      * @param note the signed C2SP checkpoint, whose SHA-256 the witnesses time-stamp; no bytes until it is published
      * @param receipts how many it has
      */
+    @Experimental
     public record Anchor(long size, Hash root, Instant at, AccountId by, Bytes note, int receipts) {}
 
     /**
@@ -76,12 +79,15 @@ public final class Anchors extends RecordContract {
      * @param anchor the size of the anchor of which it is a receipt; empty for a renewal
      * @param renews for a renewal the number of leaves under the stamped root, else 0
      */
+    @Experimental
     public record Entry(long number, Optional<Long> anchor, long renews, Stamp stamp, AccountId by) {}
 
     /** The Merkle root of a prefix of the log, and an RFC 6962 inclusion proof for one entry. */
+    @Experimental
     public record LogPath(Hash root, List<Hash> path) {}
 
     /** Identifies a witness as used by one account. */
+    @Experimental
     public record Engagement(
             AccountId by, @MaxBytes(MAX_NAME) String witness) {}
 
@@ -91,39 +97,49 @@ public final class Anchors extends RecordContract {
      * @param anchored the size of the last anchor with a receipt; 0 without one
      * @param renewed how many entries its last renewal covers; 0 without one
      */
+    @Experimental
     public record Standing(long anchored, long renewed) {}
 
     /** Creates an anchor over all blocks before the current one, and returns its size. */
+    @Experimental
     public record Cut() implements Call<Long> {}
 
     /** Attaches the signed checkpoint to the sender's anchor. Allowed once; the text must match the anchor exactly. */
+    @Experimental
     public record Publish(long size, @MaxBytes(MAX_NOTE) Bytes note) implements Call<Void> {}
 
     /**
      * Adds a time stamp over the note of the sender's anchor, which must be later than that witness's last. Returns the entry
      * number.
      */
+    @Experimental
     public record AddReceipt(long size, Stamp stamp) implements Call<Long> {}
 
     /**
      * Adds a time stamp over the root of the first entries, covering more than that witness's last renewal. Returns the entry
      * number.
      */
+    @Experimental
     public record Renew(long count, Stamp stamp) implements Call<Long> {}
 
     /** Looks up an anchor by size. */
+    @Experimental
     public record AnchorOf(long size) implements Query<Optional<Anchor>> {}
 
     /** The latest anchor that an account has created. */
+    @Experimental
     public record LastAnchorOf(AccountId by) implements Query<Optional<Anchor>> {}
 
     /** An account's progress with a witness. */
+    @Experimental
     public record StandingOf(Engagement engagement) implements Query<Standing> {}
 
     /** The number of entries in the log. */
+    @Experimental
     public record EntryCount() implements Query<Long> {}
 
     /** Looks up an entry by number. */
+    @Experimental
     public record EntryOf(long number) implements Query<Optional<Entry>> {}
 
     /**
@@ -131,9 +147,11 @@ public final class Anchors extends RecordContract {
      *
      * @param after the last number of the previous page
      */
+    @Experimental
     public record Covering(long height, Optional<Long> after) implements Query<List<Long>> {}
 
     /** Lists the first {@link #MAX_NUMBERS} accounts that submitted a renewal. */
+    @Experimental
     public record Renewers() implements Query<List<AccountId>> {}
 
     /**
@@ -141,45 +159,49 @@ public final class Anchors extends RecordContract {
      * entry if its count exceeds the entry's number. Listing per account prevents one account from burying another's renewals
      * under fake ones.
      */
+    @Experimental
     public record RenewalsAfter(AccountId by, long number) implements Query<List<Long>> {}
 
     /** Queries an entry's Merkle path in the tree of the first {@code count} entries. */
+    @Experimental
     public record PathOf(long number, long count) implements Query<LogPath> {}
 
     /** A witness has time-stamped an anchor. */
+    @Experimental
     public record Witnessed(
             long size, long number, @MaxBytes(MAX_NAME) String witness, Instant time) implements Event {}
 
     /** A witness renewed the first {@code count} entries. */
+    @Experimental
     public record Renewed(
             long count, long number, @MaxBytes(MAX_NAME) String witness, Instant time) implements Event {}
 
     /** The block already has an anchor. */
-    public record AlreadyCut(long size) implements Reason {}
+    record AlreadyCut(long size) implements Reason {}
 
     /** The sender has not created an anchor of that size. */
-    public record NotOwnAnchor(long size) implements Reason {}
+    record NotOwnAnchor(long size) implements Reason {}
 
     /** The anchor already has a note. */
-    public record AlreadyPublished(long size) implements Reason {}
+    record AlreadyPublished(long size) implements Reason {}
 
     /** The anchor has no note yet. */
-    public record NotPublished(long size) implements Reason {}
+    record NotPublished(long size) implements Reason {}
 
     /** The note does not consist of the anchor's checkpoint and signatures. */
-    public record WrongNote(long size) implements Reason {}
+    record WrongNote(long size) implements Reason {}
 
     /** The anchor has {@link #MAX_RECEIPTS} receipts. */
-    public record TooManyReceipts(long size) implements Reason {}
+    record TooManyReceipts(long size) implements Reason {}
 
     /** The sender has already added a stamp from this witness with at least the same coverage. */
-    public record AlreadyStamped() implements Reason {}
+    record AlreadyStamped() implements Reason {}
 
     /** A stamp lacks its kind, witness or evidence, or its expiry precedes its timestamp. */
-    public record IncompleteStamp() implements Reason {}
+    record IncompleteStamp() implements Reason {}
 
     /** The count exceeds the log size, or the entry is outside the requested range. */
-    public record OutsideLog(long count) implements Reason {}
+    record OutsideLog(long count) implements Reason {}
 
     /** Version 1. */
     public Anchors() {

@@ -17,6 +17,7 @@ import org.tallystick.contract.StateReader;
 import org.tallystick.contract.Statement;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
+import org.tallystick.support.Experimental;
 
 /**
  * A smart contract for proof of existence: records when the ledger first saw a Merkle root over salted file hashes. Names,
@@ -38,6 +39,7 @@ public final class Notary extends RecordContract {
     public record Notarize(Hash root) implements Call<Notarization> {}
 
     /** Records a root with a signer, who need not be the sender. */
+    @Experimental
     public record NotarizeSigned(Signed<Ownership> signed) implements Call<Notarization> {}
 
     /**
@@ -50,12 +52,15 @@ public final class Notary extends RecordContract {
             implements Statement {}
 
     /** Looks up an entry by root and signer. */
+    @Experimental
     public record NotarizationOf(SignedRoot entry) implements Query<Optional<Notarization>> {}
 
     /** Lists the roots that declare an entry as their predecessor: the first {@link #MAX_LISTED} greater than {@code after}. */
+    @Experimental
     public record LaterVersions(Hash root, AccountId signer, Optional<Hash> after) implements Query<List<Hash>> {}
 
     /** A root was recorded. */
+    @Experimental
     public record Notarized(Hash root, Optional<AccountId> signer, Optional<Hash> follows) implements Event {}
 
     /** The key of an entry. */
@@ -71,16 +76,18 @@ public final class Notary extends RecordContract {
     public record Notarization(Instant time, long height, long version, Optional<Hash> follows) {}
 
     /** The key of a link between two versions. */
-    public record Succession(AccountId signer, Hash earlier, Hash later) {}
+    record Succession(AccountId signer, Hash earlier, Hash later) {}
 
     /** The signer has no entry for the root given as the predecessor. */
     @Label(in = "en", value = "Only the signer of the earlier version can add a later one.")
     @Label(in = "nl", value = "Alleen de ondertekenaar van de eerdere versie kan een latere toevoegen.")
+    @Experimental
     public record NoEarlierVersion() implements Reason {}
 
     /** The signer has already recorded this root with a different predecessor, or with none. */
     @Label(in = "en", value = "This root is recorded already, with another history.")
     @Label(in = "nl", value = "Deze vingerafdruk is al vastgelegd, met een andere voorgeschiedenis.")
+    @Experimental
     public record RecordedOtherwise() implements Reason {}
 
     private static final String ENGLISH = """

@@ -9,9 +9,11 @@ import org.tallystick.node.NodeExtension;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.Setting.Trait;
+import org.tallystick.support.Experimental;
 
 /** Adds {@link AnchorRoutes} to every gateway, and the anchor service to a node whose settings name a witness. */
 @SuppressWarnings("exports") // the node is an optional dependency
+@Experimental
 public final class AnchorExtension implements NodeExtension {
     /** A list of URLs. */
     public static final Setting AUTHORITIES = Setting.of(

@@ -8,12 +8,14 @@ import org.tallystick.gateway.spi.RouteProvider;
 import org.tallystick.gateway.spi.RouteRegistry;
 import org.tallystick.gateway.spi.RouteRequest;
 import org.tallystick.model.Bytes;
+import org.tallystick.support.Experimental;
 
 /**
  * Serves the anchor of a block at {@code /v1/proofs/anchors/HEIGHT}. Anchors are read from the ledger, so the node itself need
  * not create any. Thread-safe.
  */
 @SuppressWarnings("exports") // the gateway is an optional dependency
+@Experimental
 public final class AnchorRoutes implements RouteProvider {
     @Override
     public String prefix() {

@@ -31,6 +31,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
+import org.tallystick.support.Experimental;
 
 /**
  * Anchors a ledger: periodically publishes the history root as a signed checkpoint, has each {@link Witness} time-stamp it, and
@@ -92,6 +93,7 @@ public final class AnchorService implements LedgerService {
     }
 
     /** Returns the keys that verify this service's checkpoints of a ledger: Ed25519, and ML-DSA-44 if configured. */
+    @Experimental
     public List<SignedNote.VerifierKey> verifierKeys(Hash chainId) {
         return signer.verifierKeys(chainId);
     }

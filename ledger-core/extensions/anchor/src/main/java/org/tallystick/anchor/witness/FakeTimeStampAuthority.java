@@ -13,6 +13,7 @@ import org.bouncycastle.tsp.TimeStampRequestGenerator;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.support.Experimental;
 
 /**
  * A fake RFC 3161 time-stamp authority with fault injection, for demos and tests. <b>Its time stamps prove nothing</b>: its
@@ -33,6 +34,7 @@ public final class FakeTimeStampAuthority implements AutoCloseable {
     private LoopbackServer server; // null unless serving
 
     /** How the authority responds to requests. */
+    @Experimental
     public enum Behaviour {
         HONEST,
         /** Does not respond. */
@@ -88,6 +90,7 @@ public final class FakeTimeStampAuthority implements AutoCloseable {
     }
 
     /** Sets the behaviour, including for requests that are being held. */
+    @Experimental
     public synchronized void setBehaviour(Behaviour next) {
         behaviour = next;
         notifyAll();

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.tallystick.anchor.contract.Anchors;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.support.Experimental;
 
 /**
  * An external anchoring service that time-stamps digests, such as a time-stamp authority or a public blockchain. The
@@ -37,6 +38,7 @@ public interface Witness extends AutoCloseable {
      * @param state the persisted state of the last {@link Progress.Pending}; initially empty
      * @throws IOException if the witness is unreachable; this and any unchecked exception count as {@link Progress.Failed}
      */
+    @Experimental
     Progress advance(Hash digest, Bytes state) throws IOException;
 
     /** Releases the witness's resources after its last step. Idempotent. */
@@ -44,6 +46,7 @@ public interface Witness extends AutoCloseable {
     default void close() {}
 
     /** The result of a step. */
+    @Experimental
     sealed interface Progress {
         /**
          * More steps are needed.

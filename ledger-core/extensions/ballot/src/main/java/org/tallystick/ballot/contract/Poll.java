@@ -58,6 +58,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
+import org.tallystick.support.Experimental;
 
 /**
  * A smart contract for secret ballots: the bulletin board of Belenios, protocol version 1. The state is the complete public
@@ -158,6 +159,7 @@ public final class Poll extends RecordContract {
     }
 
     /** Returns the {@code heads} table, for proving only a head. Other rows are proved through their queries. */
+    @Experimental
     public StateMap<PollId, Head> heads() {
         return tables.heads();
     }

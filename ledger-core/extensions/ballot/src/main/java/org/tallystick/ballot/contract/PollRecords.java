@@ -26,6 +26,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
+import org.tallystick.support.Experimental;
 
 /** The records of {@link Poll} for organisers, voters and auditors. */
 public final class PollRecords {
@@ -191,11 +192,13 @@ public final class PollRecords {
      * and nothing is decrypted. Later it only marks the poll, so that an organiser cannot suppress a result that it has seen.
      */
     @AlwaysPossible
+    @Experimental
     public record Annul(
             @MaxBytes(MAX_ID) String poll,
             @Published @MaxBytes(MAX_REASON) String reason) implements Call<Void> {}
 
     /** Why a voter's code is cancelled. */
+    @Experimental
     public enum CancellationGround {
         /** The voter has lost the code, or never received it. */
         LOST,
@@ -212,9 +215,11 @@ public final class PollRecords {
      *
      * @param voter a pseudonym that only the registrar can link to a credential
      */
+    @Experimental
     public record Cancellation(Hash voter, CancellationGround ground) {}
 
     /** Permits one {@link CancelCredential}; requires an order like {@link Propose}. Returns its number, from 1. */
+    @Experimental
     public record ApproveCancellation(@MaxBytes(MAX_ID) String poll, Cancellation cancellation)
             implements Call<Integer> {}
 
@@ -224,6 +229,7 @@ public final class PollRecords {
      * since a reverted call would publish a credential that the voter can still use.
      */
     @AlwaysPossible
+    @Experimental
     public record CancelCredential(
             @MaxBytes(MAX_ID) String poll,
             int number,
@@ -233,57 +239,72 @@ public final class PollRecords {
     public record ListCredentials(@MaxBytes(MAX_ID) String poll, Batch batch) implements Call<Void> {}
 
     /** Casts a binary ballot, and returns its number, from 1. Idempotent; any account may send it. */
+    @Experimental
     public record Cast(
             @MaxBytes(MAX_ID) String poll,
             @MaxBytes(MAX_BALLOT) Bytes ballot) implements Call<Integer> {}
 
     /** Ends a phase or key generation attempt whose {@linkplain Head#deadline deadline} has passed. Any account may send it. */
+    @Experimental
     public record Close(@MaxBytes(MAX_ID) String poll) implements Call<Void> {}
 
     /** The head of a poll; empty if there is no such poll. */
     public record HeadOf(@MaxBytes(MAX_ID) String poll) implements Query<Optional<Head>> {}
 
     /** The terms of a poll. Like all queries below that take a poll id, it reverts with {@link UnknownPoll} for an unknown id. */
+    @Experimental
     public record TermsOf(@MaxBytes(MAX_ID) String poll) implements Query<Terms> {}
 
     /** Returns the election; empty until it is finalized. */
+    @Experimental
     public record ElectionOf(@MaxBytes(MAX_ID) String poll) implements Query<Optional<FixedElection>> {}
 
     /** Queries the head, terms and election together, so that one proof covers all three rows. */
+    @Experimental
     public record OverviewOf(@MaxBytes(MAX_ID) String poll) implements Query<Overview> {}
 
     /** The result of {@link OverviewOf}. */
     public record Overview(Head head, Terms terms, Optional<FixedElection> election) {}
 
     /** Returns the current phase's deadline, extended by all emergency stops up to a time not before the last block's. */
+    @Experimental
     public record DeadlineOf(@MaxBytes(MAX_ID) String poll, Instant now) implements Query<Instant> {}
 
     /** Looks up a credential batch by number (1-based). Empty until it is submitted. */
+    @Experimental
     public record BatchOf(@MaxBytes(MAX_ID) String poll, int number) implements Query<Optional<Batch>> {}
 
     /** The row of a credential; empty if it is not listed. */
+    @Experimental
     public record VoterOf(
             @MaxBytes(MAX_ID) String poll, @MaxBytes(32) Bytes credential) implements Query<Optional<Voter>> {}
 
     /** Looks up an approved cancellation by number (1-based). */
+    @Experimental
     public record CancellationOf(@MaxBytes(MAX_ID) String poll, int number) implements Query<Optional<Cancellation>> {}
 
     /** Looks up a ballot by number (1-based). Empty until it is cast. */
+    @Experimental
     public record BallotOf(@MaxBytes(MAX_ID) String poll, int number) implements Query<Optional<Bytes>> {}
 
     /** Lists up to {@link #MAX_PAGE} ballots in order, skipping the first {@code after}. */
+    @Experimental
     public record BallotsOf(@MaxBytes(MAX_ID) String poll, int after) implements Query<List<Bytes>> {}
 
     /** Returns the encrypted tally so far, as alpha and beta of each choice; empty until the election is finalized. */
+    @Experimental
     public record TallyOf(@MaxBytes(MAX_ID) String poll) implements Query<Optional<Bytes>> {}
 
     /** Up to {@link #MAX_PAGE} heads in id order, after an id; pass the empty id for the first page. */
+    @Experimental
     public record AllPolls(@MaxBytes(MAX_ID) String after) implements Query<List<Head>> {}
 
     /** Lists a page of heads of the polls that are not {@linkplain Phase#isOver over}. */
+    @Experimental
     public record Unfinished(@MaxBytes(MAX_ID) String after) implements Query<List<Head>> {}
 
     /** Lists the polls whose deadline has passed, for a keeper to close. */
+    @Experimental
     public record Due(Instant now) implements Query<List<Close>> {}
 
     /** The phase of a poll. A poll never returns to an earlier phase. */
@@ -443,12 +464,14 @@ public final class PollRecords {
     public record FixedElection(int version, Bytes json, Bytes key, Instant fixed) {}
 
     /** The key of a poll's head, terms, election and tally. */
+    @Experimental
     public record PollId(@MaxBytes(MAX_ID) String poll) {}
 
     /** The key of a poll's batch, ballot, trustee or cancellation. */
-    public record Numbered(@MaxBytes(MAX_ID) String poll, int number) {}
+    record Numbered(@MaxBytes(MAX_ID) String poll, int number) {}
 
     /** The key of a credential's row. */
+    @Experimental
     public record VoterId(
             @MaxBytes(MAX_ID) String poll, @MaxBytes(32) Bytes credential) {}
 
@@ -459,14 +482,17 @@ public final class PollRecords {
     public record Voter(Optional<Vote> vote, Optional<Instant> cancelled) {}
 
     /** A poll is annulled, or marked as annulled. */
+    @Experimental
     public record PollAnnulled(
             @MaxBytes(MAX_ID) String poll,
             @Published @MaxBytes(MAX_REASON) String reason) implements Event {}
 
     /** A poll has entered a phase. */
+    @Experimental
     public record PhaseEntered(@MaxBytes(MAX_ID) String poll, Phase phase) implements Event {}
 
     /** Validation errors in a poll's terms. */
+    @Experimental
     public enum TermsFlaw {
         /** See {@link Terms#poll}. */
         ID,
@@ -489,47 +515,55 @@ public final class PollRecords {
     }
 
     /** The terms failed validation. */
+    @Experimental
     public record FlawedTerms(TermsFlaw flaw) implements Reason {}
 
     /** No poll has this id. */
-    public record UnknownPoll() implements Reason {}
+    record UnknownPoll() implements Reason {}
 
     /** The poll id has already been used. */
-    public record KnownPoll() implements Reason {}
+    record KnownPoll() implements Reason {}
 
     /** The call is not possible in this phase. */
+    @Experimental
     public record WrongPhase(Phase phase) implements Reason {}
 
     /** Voting or closing is not allowed before this time. */
+    @Experimental
     public record TooEarly(Instant from) implements Reason {}
 
     /** The deadline for this call has passed. */
+    @Experimental
     public record TooLate(Instant since) implements Reason {}
 
     /** This is not the next batch of the list that the terms commit to. */
-    public record WrongBatch(int listed) implements Reason {}
+    record WrongBatch(int listed) implements Reason {}
 
     /** Not all credentials are on the ledger. */
-    public record ListIncomplete(int listed) implements Reason {}
+    record ListIncomplete(int listed) implements Reason {}
 
     /** The ballot's credential is not on the list. */
+    @Experimental
     public record NotListed() implements Reason {}
 
     /** The credential was already used for a different ballot. The first ballot is final. */
+    @Experimental
     public record AlreadyUsed() implements Reason {}
 
     /** The credential is cancelled. */
+    @Experimental
     public record CredentialCancelled() implements Reason {}
 
     /** The poll has had as many cancellations as it has spare credentials. */
-    public record NoSparesLeft(int spares) implements Reason {}
+    record NoSparesLeft(int spares) implements Reason {}
 
     /** This is not the number of the next approved cancellation. */
-    public record WrongCancellation(int approved, int cancelled) implements Reason {}
+    record WrongCancellation(int approved, int cancelled) implements Reason {}
 
     /** An annulment and its reason are final. */
-    public record AlreadyAnnulled() implements Reason {}
+    record AlreadyAnnulled() implements Reason {}
 
     /** A message failed a protocol check. */
+    @Experimental
     public record Invalid(PollFault fault) implements Reason {}
 }

@@ -11,6 +11,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
+import org.tallystick.support.Experimental;
 
 /**
  * The records of {@link Poll} for trustees. Trustees are numbered from 1 in the order listed in the terms.
@@ -57,6 +58,7 @@ public final class TrusteeRecords {
             AccountId service) implements Call<Void> {}
 
     /** First step of an attempt: the trustee's certificate, from a new seed. Possible once all have consented. */
+    @Experimental
     public record Certify(
             @MaxBytes(MAX_ID) String poll,
             int attempt,
@@ -64,9 +66,11 @@ public final class TrusteeRecords {
             @MaxBytes(MAX_KEY_MESSAGE) Bytes certificate) implements Call<Void> {}
 
     /** Second step, after all certificates: the hash of the commitments that {@link Deal} will reveal. */
+    @Experimental
     public record Commit(@MaxBytes(MAX_ID) String poll, int attempt, int trustee, Hash promise) implements Call<Void> {}
 
     /** Third step, after all hashes: the signed commitments to a polynomial, and an encrypted share for each trustee. */
+    @Experimental
     public record Deal(
             @MaxBytes(MAX_ID) String poll,
             int attempt,
@@ -76,6 +80,7 @@ public final class TrusteeRecords {
             implements Call<Void> {}
 
     /** Fourth step, after all polynomials: the trustee has verified its shares, and publishes its verification key. */
+    @Experimental
     public record Confirm(
             @MaxBytes(MAX_ID) String poll,
             int attempt,
@@ -83,6 +88,7 @@ public final class TrusteeRecords {
             @MaxBytes(MAX_KEY_MESSAGE) Bytes verificationKey) implements Call<Void> {}
 
     /** Aborts an attempt because the share from trustee {@code against} is invalid. A trustee that has lost its seed names itself. */
+    @Experimental
     public record Complain(@MaxBytes(MAX_ID) String poll, int attempt, int trustee, int against)
             implements Call<Void> {}
 
@@ -90,12 +96,14 @@ public final class TrusteeRecords {
      * A trustee confirms that the complete on-chain credential list has the hash in the terms. The endorsement that reaches the
      * threshold finalizes the election.
      */
+    @Experimental
     public record Endorse(@MaxBytes(MAX_ID) String poll, int trustee, Hash credentials) implements Call<Void> {}
 
     /**
      * Submits a trustee's partial decryption of the closed tally with a proof of correctness. Allowed once, and only from the
      * trustee's service.
      */
+    @Experimental
     public record Decrypt(
             @MaxBytes(MAX_ID) String poll,
             int trustee,
@@ -108,6 +116,7 @@ public final class TrusteeRecords {
      * @param trustees the trustees whose decryptions yield the counts: exactly the threshold number, in ascending order
      * @param counts for each question the blank votes, if it allows them, and then the votes of each option
      */
+    @Experimental
     public record Announce(
             @MaxBytes(MAX_ID) String poll,
             @MaxItems(MAX_TRUSTEES) List<Integer> trustees,
@@ -115,15 +124,19 @@ public final class TrusteeRecords {
             implements Call<Void> {}
 
     /** Lists the consents given so far, in trustee order. */
+    @Experimental
     public record SeatsOf(@MaxBytes(MAX_ID) String poll) implements Query<List<Seat>> {}
 
     /** Lists the messages for one step of an attempt, in trustee order. The head identifies the latest attempt. */
+    @Experimental
     public record MessagesOf(@MaxBytes(MAX_ID) String poll, int attempt, Step step) implements Query<List<Message>> {}
 
     /** The consent of a trustee's organisation, with the approving account and the service account. */
+    @Experimental
     public record Seat(int trustee, String organisation, AccountId decidedBy, AccountId service) {}
 
     /** The protocol steps of a trustee, in order. */
+    @Experimental
     public enum Step {
         /** From {@link Certify}. */
         CERTIFICATE,
@@ -140,16 +153,19 @@ public final class TrusteeRecords {
     }
 
     /** The key of a message. */
-    public record MessageId(@MaxBytes(MAX_ID) String poll, int attempt, Step step, int trustee) {}
+    record MessageId(@MaxBytes(MAX_ID) String poll, int attempt, Step step, int trustee) {}
 
     /** A trustee's message for a step; only a polynomial has shares. */
+    @Experimental
     public record Message(int trustee, Bytes body, List<Bytes> shares) {}
 
     /** An organisation has consented. */
+    @Experimental
     public record Consented(
             @MaxBytes(MAX_ID) String poll, @MaxBytes(64) String organisation) implements Event {}
 
     /** An attempt has failed because of the accused trustees; without a complainant, they timed out. */
+    @Experimental
     public record AttemptEnded(
             @MaxBytes(MAX_ID) String poll,
             int attempt,
@@ -158,20 +174,23 @@ public final class TrusteeRecords {
             implements Event {}
 
     /** The poll has no such trustee, or the sender does not act for it. */
-    public record NotATrustee() implements Reason {}
+    record NotATrustee() implements Reason {}
 
     /** The hash does not match the poll's terms or the list that they reference. */
-    public record OtherTerms() implements Reason {}
+    record OtherTerms() implements Reason {}
 
     /** The call is not for the current attempt. */
-    public record OtherAttempt(int attempt) implements Reason {}
+    record OtherAttempt(int attempt) implements Reason {}
 
     /** A message that this call needs is missing. */
+    @Experimental
     public record Awaiting(Step step) implements Reason {}
 
     /** The trustee has already completed this step. */
+    @Experimental
     public record AlreadySent(Step step) implements Reason {}
 
     /** The commitments do not match the hash that the trustee submitted. */
+    @Experimental
     public record BrokenPromise() implements Reason {}
 }

@@ -10,9 +10,11 @@ import org.tallystick.node.InstallContext;
 import org.tallystick.node.NodeExtension;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
+import org.tallystick.support.Experimental;
 
 /** Runs a {@link Trustee} and a {@link Relay} in a node whose settings enable them. Both sign with the node's account. */
 @SuppressWarnings("exports") // the node is an optional dependency
+@Experimental
 public final class BallotExtension implements NodeExtension {
     /** A boolean. */
     public static final Setting TRUSTEE =

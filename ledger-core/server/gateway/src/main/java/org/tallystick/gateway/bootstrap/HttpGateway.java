@@ -33,6 +33,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
+import org.tallystick.support.Experimental;
 
 /**
  * Serves a node's HTTP/JSON API, event streams and block explorer. Configure it on one thread, then pass it to
@@ -95,6 +96,7 @@ public final class HttpGateway implements LedgerService {
      * @param name 1 to 63 lower-case letters, digits and inner hyphens. The start fails while another gateway on the port has it
      * @throws IllegalArgumentException for any other name
      */
+    @Experimental
     public static HttpGateway on(HttpPort port, String name) {
         return new HttpGateway(Optional.empty(), Optional.of(port), LedgerAddresses.checkedName(name));
     }
@@ -238,6 +240,7 @@ public final class HttpGateway implements LedgerService {
     }
 
     /** Serves the pages and operations of the host under {@code /app/}. */
+    @Experimental
     public HttpGateway application(WebApplication value) {
         return configure(() -> application = Optional.of(value));
     }
@@ -251,6 +254,7 @@ public final class HttpGateway implements LedgerService {
     }
 
     /** Replaces {@link GatewayLimits#DEFAULT}. */
+    @Experimental
     public HttpGateway limits(GatewayLimits value) {
         return configurePort(port -> port.limits(value));
     }

@@ -23,6 +23,7 @@ import org.tallystick.internal.remote.WebOrigins;
 import org.tallystick.internal.runtime.DedicatedThread;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.LedgerException;
+import org.tallystick.support.Experimental;
 
 /**
  * One HTTP port for the gateways of many ledgers, which can be added and removed while it is open. Thread-safe.
@@ -38,6 +39,7 @@ import org.tallystick.model.LedgerException;
  * Unless its gateway has made something public, a client that is not one of its readers gets the same responses as for a name that
  * no ledger has. The port itself serves {@code /health/live}, {@code /health/ready} and, for the operator, {@code /metrics}.
  */
+@Experimental
 public final class HttpPort implements AutoCloseable {
     private final SharedPort shared;
     private final boolean isLocal;

@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.support.Experimental;
 
 /**
  * Runs a main class in a child JVM with this JVM's Java installation and class path. The child exits within a second of its
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
  * <p>Read the child's standard output in one way only: with {@link #ask}, with {@link Command#onLine}, or through {@link
  * #process()}. A child whose output is not read blocks when the pipe is full. Lines are UTF-8. Thread-safe.
  */
+@Experimental
 public final class ChildJvm implements AutoCloseable {
     private final Process process;
     private final Optional<Path> errorLog;

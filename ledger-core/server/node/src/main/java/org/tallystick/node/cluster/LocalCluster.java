@@ -45,6 +45,7 @@ import org.tallystick.spi.storage.SigningWatermark;
 import org.tallystick.storage.attachments.FileAttachmentStore;
 import org.tallystick.storage.attachments.FileKeyVault;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
+import org.tallystick.support.Experimental;
 
 /**
  * A local test network: real stores, real connections on 127.0.0.1, and the keys of all governors.
@@ -154,6 +155,7 @@ public final class LocalCluster implements AutoCloseable {
      * {@code node.log} in its directory. It requires an engine that {@link EngineRegistry#load()} finds, and accepts all
      * code that the governors release.
      */
+    @Experimental
     public ChildJvm spawn(int index) {
         stop(index);
         markUnusedKeys(index);
@@ -173,6 +175,7 @@ public final class LocalCluster implements AutoCloseable {
      * Spawns a node with a custom main class. Its first two arguments are the cluster's directory, for {@link #attach}, and the
      * node's index. It should exit when its standard input closes. The {@code await} methods cannot observe its progress.
      */
+    @Experimental
     public ChildJvm spawn(int index, ChildJvm.Command program) {
         stop(index);
         ChildJvm child = program.start(argumentsOf(index));
