@@ -205,7 +205,10 @@ public final class ProofRequest {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof ProofRequest that && subject.equals(that.subject) && sinceEpoch == that.sinceEpoch && links.equals(that.links);
+        return other instanceof ProofRequest that
+                && subject.equals(that.subject)
+                && sinceEpoch == that.sinceEpoch
+                && links.equals(that.links);
     }
 
     @Override

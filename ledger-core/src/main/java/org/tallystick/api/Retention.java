@@ -109,7 +109,11 @@ public final class Retention {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof Retention that && blocks.equals(that.blocks) && age.equals(that.age) && oldState == that.oldState && consumerGrace == that.consumerGrace;
+        return other instanceof Retention that
+                && blocks.equals(that.blocks)
+                && age.equals(that.age)
+                && oldState == that.oldState
+                && consumerGrace == that.consumerGrace;
     }
 
     @Override

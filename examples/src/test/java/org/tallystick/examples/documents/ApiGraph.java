@@ -85,11 +85,12 @@ final class ApiGraph {
 
     /** Returns the types of a module and of all that it requires at run time. */
     List<TypeElement> typesWithDependencies(String module) {
-        Set<ModuleTree> required = closure(List.of(modules.get(module)), descriptor -> directives(
-                        descriptor, RequiresTree.class)
-                .filter(requires -> !requires.isStatic())
-                .flatMap(requires ->
-                        Stream.ofNullable(modules.get(requires.getModuleName().toString()))));
+        Set<ModuleTree> required = closure(
+                List.of(modules.get(module)),
+                descriptor -> directives(descriptor, RequiresTree.class)
+                        .filter(requires -> !requires.isStatic())
+                        .flatMap(requires -> Stream.ofNullable(
+                                modules.get(requires.getModuleName().toString()))));
         return types().stream()
                 .filter(type -> required.contains(types.get(type)))
                 .toList();
@@ -110,13 +111,15 @@ final class ApiGraph {
 
     /** Returns the stable ones of some types, and every stable type that their stable declarations lead to. */
     Set<TypeElement> reachableFrom(Collection<TypeElement> roots) {
-        return closure(roots.stream().filter(this::isStable).toList(), type -> Stream.of(
-                        stableDeclarations(type).flatMap(ApiGraph::mentionedBy),
-                        stableDeclarations(type).flatMap(this::documentedExceptions),
-                        type.getPermittedSubclasses().stream().flatMap(ApiGraph::namedBy),
-                        ElementFilter.typesIn(List.of(type.getEnclosingElement())).stream())
-                .flatMap(Function.identity())
-                .filter(this::isStable));
+        return closure(
+                roots.stream().filter(this::isStable).toList(),
+                type -> Stream.of(
+                                stableDeclarations(type).flatMap(ApiGraph::mentionedBy),
+                                stableDeclarations(type).flatMap(this::documentedExceptions),
+                                type.getPermittedSubclasses().stream().flatMap(ApiGraph::namedBy),
+                                ElementFilter.typesIn(List.of(type.getEnclosingElement())).stream())
+                        .flatMap(Function.identity())
+                        .filter(this::isStable));
     }
 
     /** An unchecked exception is part of a method's contract through the Javadoc, not the signature. */
@@ -134,7 +137,8 @@ final class ApiGraph {
         return Stream.concat(
                 Stream.of(type),
                 type.getEnclosedElements().stream()
-                        .filter(member -> member instanceof ExecutableElement || member.getKind().isField())
+                        .filter(member -> member instanceof ExecutableElement
+                                || member.getKind().isField())
                         .filter(member -> isVisible(member) && !isExperimental(member)));
     }
 
@@ -182,7 +186,8 @@ final class ApiGraph {
     private static boolean isExperimental(Element element) {
         return element != null
                 && (element.getAnnotationMirrors().stream()
-                                .anyMatch(mark -> mark.getAnnotationType().toString().endsWith("Experimental"))
+                                .anyMatch(mark ->
+                                        mark.getAnnotationType().toString().endsWith("Experimental"))
                         || isExperimental(element.getEnclosingElement()));
     }
 

@@ -75,11 +75,12 @@ class StableApiTest {
     void noStableDeclarationExposesAnExperimentalOrInternalType() {
         assertNone(
                 "these stable declarations would change with a type that is not; hide each, or mark it @Experimental",
-                stableTypes().flatMap(ApiGraph::stableDeclarations).flatMap(declaration -> ApiGraph.mentionedBy(
-                                declaration)
-                        .filter(type -> type.toString().startsWith("org.tallystick.") && !api.isStable(type))
-                        .map(type -> declaration.getEnclosingElement() + "#" + declaration.getSimpleName()
-                                + " exposes " + type)));
+                stableTypes()
+                        .flatMap(ApiGraph::stableDeclarations)
+                        .flatMap(declaration -> ApiGraph.mentionedBy(declaration)
+                                .filter(type -> type.toString().startsWith("org.tallystick.") && !api.isStable(type))
+                                .map(type -> declaration.getEnclosingElement() + "#" + declaration.getSimpleName()
+                                        + " exposes " + type)));
     }
 
     @Test
@@ -145,8 +146,10 @@ class StableApiTest {
     /** Returns the types that a page names in Java blocks or code spans; a nested one only together with its outer types. */
     private List<TypeElement> typesNamedIn(String page) {
         StringBuilder code = new StringBuilder();
-        CODE.matcher(page).results().filter(match -> match.group(1) == null).forEach(match -> code.append(
-                match.group()));
+        CODE.matcher(page)
+                .results()
+                .filter(match -> match.group(1) == null)
+                .forEach(match -> code.append(match.group()));
         Set<String> names = new HashSet<>(matches(WORD, code.toString()));
         matches(DECLARED_TYPE, code.toString()).forEach(names::remove);
         return api.types().stream().filter(type -> isNamed(type, names)).toList();

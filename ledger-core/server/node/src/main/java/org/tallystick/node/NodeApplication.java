@@ -154,7 +154,12 @@ public interface NodeApplication {
 
         /** Called by the node, and by tests of an application. */
         @Experimental
-        public Setup(NodeSettings settings, Values values, LedgerBuilder builder, Optional<HttpGateway> gateway, Optional<SqlProjection> projection) {
+        public Setup(
+                NodeSettings settings,
+                Values values,
+                LedgerBuilder builder,
+                Optional<HttpGateway> gateway,
+                Optional<SqlProjection> projection) {
             this.settings = settings;
             this.values = values;
             this.builder = builder;

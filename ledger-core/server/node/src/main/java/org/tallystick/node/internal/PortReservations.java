@@ -28,7 +28,8 @@ public final class PortReservations implements AutoCloseable {
     /** Creates an empty set of reservations. */
     public PortReservations() {}
 
-    static InetSocketAddress addressOf(int port) {
+    /** Returns the loopback address with a port. */
+    public static InetSocketAddress addressOf(int port) {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     }
 

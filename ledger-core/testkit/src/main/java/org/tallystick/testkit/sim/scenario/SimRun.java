@@ -117,7 +117,11 @@ public final class SimRun {
 
     /** Runs a scenario with an event log and a probe; either may be null. */
     public static Result run(
-            Scenario scenario, SimCrypto crypto, SimNodes nodes, @Nullable Consumer<String> log, @Nullable SimProbe probe) {
+            Scenario scenario,
+            SimCrypto crypto,
+            SimNodes nodes,
+            @Nullable Consumer<String> log,
+            @Nullable SimProbe probe) {
         SimRun run = new SimRun(scenario, crypto, nodes);
         run.cluster.trace().logTo(log);
         run.cluster.setProbe(probe);
