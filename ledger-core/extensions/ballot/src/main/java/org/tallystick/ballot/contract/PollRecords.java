@@ -251,7 +251,7 @@ public final class PollRecords {
     /** The head of a poll; empty if there is no such poll. */
     public record HeadOf(@MaxBytes(MAX_ID) String poll) implements Query<Optional<Head>> {}
 
-    /** The terms of a poll. Like all queries below that take a poll id, it reverts with {@link UnknownPoll} for an unknown id. */
+    /** The terms of a poll. Like all queries below that take a poll id, it reverts with {@code UnknownPoll} for an unknown id. */
     @Experimental
     public record TermsOf(@MaxBytes(MAX_ID) String poll) implements Query<Terms> {}
 
