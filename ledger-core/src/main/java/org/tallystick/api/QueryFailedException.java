@@ -1,7 +1,9 @@
 package org.tallystick.api;
 
+import org.jspecify.annotations.Nullable;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Outcome;
+import org.tallystick.support.Experimental;
 
 /**
  * A contract threw an exception in a query, which is a bug in the contract and not an answer. On a node, the cause is that
@@ -11,6 +13,7 @@ import org.tallystick.model.Outcome;
  *
  * <p>Remedy: Fix the contract.
  */
+@Experimental
 public final class QueryFailedException extends LedgerException {
     /** The code with which the gateway and the CLI report it; the same as for a call that throws. */
     public static final String CODE = Outcome.Cause.EXCEPTION.name();
@@ -22,7 +25,7 @@ public final class QueryFailedException extends LedgerException {
      *
      * @param cause null if it is not known
      */
-    public QueryFailedException(String message, Throwable cause) {
+    public QueryFailedException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 }

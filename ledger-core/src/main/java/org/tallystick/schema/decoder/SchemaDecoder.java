@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
@@ -23,8 +24,10 @@ import org.tallystick.schema.ContractSchema.Table;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
+import org.tallystick.support.Experimental;
 
 /** Decodes a contract's calls, results, events and state using only its schema. Thread-safe. */
+@Experimental
 public final class SchemaDecoder {
     private static final int MAX_KEY_BYTES = 255;
 
@@ -69,7 +72,7 @@ public final class SchemaDecoder {
      * @param key the key; null for a single value
      * @param value empty when the key has none
      */
-    public record Entry(Table table, Object key, Optional<Object> value) {}
+    public record Entry(Table table, @Nullable Object key, Optional<Object> value) {}
 
     /** Decodes a transaction's call. */
     public RecordValue call(Bytes call) throws MalformedException {
@@ -86,7 +89,7 @@ public final class SchemaDecoder {
     }
 
     /** Decodes the result of a call or query. */
-    public Object answer(RecordValue call, Bytes answer) throws MalformedException {
+    public @Nullable Object answer(RecordValue call, Bytes answer) throws MalformedException {
         for (Operation operation : Stream.concat(schema.calls().stream(), schema.queries().stream())
                 .toList()) {
             if (operation.type().equals(call.type())) {
@@ -156,7 +159,7 @@ public final class SchemaDecoder {
      * @throws IllegalArgumentException for an unknown table, or a key that does not fit it
      */
     @SuppressWarnings("unchecked")
-    public Bytes encodeKey(String table, Object key) {
+    public Bytes encodeKey(String table, @Nullable Object key) {
         return requireStorable(table, ((ValueCodec<Object>) codec(table(table).key(), "key of " + table)).encode(key));
     }
 

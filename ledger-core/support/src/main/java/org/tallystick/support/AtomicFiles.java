@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.tallystick.support.internal.Interrupts;
 
 /**
  * Atomic, durable and owner-only file operations. Unless stated otherwise, a change is on disk when its method returns.
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
  * <p>The methods block, and work on an interrupted thread, whose flag stays set. Permissions and the syncing of directories apply
  * only to POSIX file systems. Thread-safe for different paths.
  */
+@Experimental
 public final class AtomicFiles {
     private static final ThrottledLogger LOG = ThrottledLogger.of(AtomicFiles.class);
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.tallystick.support.internal.Throwables;
 
 /**
  * Applies a {@link RetryPolicy} to the outcomes of repeated work. Each {@link BackgroundTask} has one. Use one directly for each
@@ -18,6 +19,7 @@ import java.util.concurrent.Callable;
  *
  * <p>One thread at a time records outcomes. Any thread may read the state.
  */
+@Experimental
 public final class FailureTracker {
     private static final ThrottledLogger LOG = ThrottledLogger.of(FailureTracker.class);
 

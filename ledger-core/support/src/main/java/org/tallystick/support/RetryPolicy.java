@@ -4,6 +4,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
+import org.tallystick.support.internal.Throwables;
 
 /**
  * How long a background task waits after a failure, and how the failure is reported. No policy stops the retries. The functions
@@ -15,6 +16,7 @@ import java.util.function.UnaryOperator;
  *     consulted for an {@link Error}, which is always reported
  * @param sanitizer returns what is logged in place of a failure, whose messages may hold personal data or untrusted text
  */
+@Experimental
 public record RetryPolicy(
         Backoff backoff,
         Function<Throwable, String> warning,
@@ -28,7 +30,7 @@ public record RetryPolicy(
         Objects.requireNonNull(sanitizer, "sanitizer");
     }
 
-    /** Returns a policy that reports the first failure, and logs its stack trace {@linkplain Throwables#withoutMessages without messages}. */
+    /** Returns a policy that reports the first failure, and logs its stack trace without messages. */
     public static RetryPolicy of(Backoff backoff, Function<Throwable, String> warning) {
         return new RetryPolicy(backoff, warning, failure -> 0, Throwables::withoutMessages);
     }

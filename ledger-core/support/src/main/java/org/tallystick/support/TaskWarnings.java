@@ -7,11 +7,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.support.internal.Throwables;
 
 /**
  * Collects the health warnings of a component's background work: those of its {@link BackgroundTask}s, and one for exceptions
  * that escaped any other task. Thread-safe.
  */
+@Experimental
 public final class TaskWarnings implements Thread.UncaughtExceptionHandler {
     private static final Logger LOG = LoggerFactory.getLogger(TaskWarnings.class);
 

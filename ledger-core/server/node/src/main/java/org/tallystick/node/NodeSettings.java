@@ -42,6 +42,7 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -57,7 +58,6 @@ import org.tallystick.p2p.NettyTransport;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.schema.FieldType;
-import org.tallystick.schema.ValueJson;
 import org.tallystick.signers.DeviceSigner;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.storage.KeyVault;
@@ -66,6 +66,7 @@ import org.tallystick.spi.transport.Transport;
 import org.tallystick.storage.attachments.FileKeyVault;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.Experimental;
 
 /**
  * Builds the components of a node from its settings.
@@ -114,6 +115,7 @@ public final class NodeSettings implements AutoCloseable {
     }
 
     /** Creates settings with the given extensions instead of those on the class path. */
+    @Experimental
     public NodeSettings(
             String prefix,
             Map<Setting, String> given,
@@ -146,6 +148,7 @@ public final class NodeSettings implements AutoCloseable {
     }
 
     /** Returns the node's extensions, with the declarations of all settings. */
+    @Experimental
     public ExtensionRegistry extensions() {
         return extensions;
     }
@@ -183,6 +186,7 @@ public final class NodeSettings implements AutoCloseable {
     }
 
     /** Returns the engines on the class path and in {@link Setting#ENGINE_JARS}. The first call loads them; tenants share them. */
+    @Experimental
     public synchronized EngineRegistry engines() {
         if (host.isPresent()) {
             return host.get().engines();

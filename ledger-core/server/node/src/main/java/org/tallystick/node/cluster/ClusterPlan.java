@@ -17,6 +17,7 @@ import org.tallystick.node.Setting;
 import org.tallystick.node.SettingsFile;
 import org.tallystick.node.internal.setup.TestNetworkWriter;
 import org.tallystick.node.internal.setup.TestNetworkWriter.Role;
+import org.tallystick.node.internal.PortReservations;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.support.AtomicFiles;
 

@@ -33,10 +33,12 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.internal.setup.TestNetworkWriter;
 import org.tallystick.node.internal.tenant.TenantFiles;
+import org.tallystick.node.internal.PortReservations;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.storage.KeyVault;
 import org.tallystick.storage.attachments.FileKeyVault;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
+import org.tallystick.support.Experimental;
 
 /**
  * A local test network: the default ledger, ordinary node directories, real connections on 127.0.0.1, and the keys of all
@@ -143,6 +145,7 @@ public final class LocalCluster implements AutoCloseable {
      * Starts a node in a separate process and returns immediately, stopping it first if it is running. The node logs to
      * {@code node.log} in its directory. It requires an engine that {@link EngineRegistry#load()} finds.
      */
+    @Experimental
     public ChildJvm spawn(int index) {
         stop(index);
         AtomicReference<NodeProgress> progress = new AtomicReference<>(NodeProgress.STARTING);
@@ -161,6 +164,7 @@ public final class LocalCluster implements AutoCloseable {
      * Spawns a node with a custom main class. Its first two arguments are the cluster's directory, for {@link #attach}, and the
      * node's index. It should exit when its standard input closes. The {@code await} methods cannot observe its progress.
      */
+    @Experimental
     public ChildJvm spawn(int index, ChildJvm.Command program) {
         stop(index);
         ChildJvm child = program.start(argumentsOf(index));

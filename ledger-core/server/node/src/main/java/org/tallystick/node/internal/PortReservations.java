@@ -1,4 +1,4 @@
-package org.tallystick.node.cluster;
+package org.tallystick.node.internal;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,7 +28,8 @@ public final class PortReservations implements AutoCloseable {
     /** Creates an empty set of reservations. */
     public PortReservations() {}
 
-    static InetSocketAddress addressOf(int port) {
+    /** Returns the loopback address with a port. */
+    public static InetSocketAddress addressOf(int port) {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     }
 
