@@ -104,7 +104,7 @@ public final class Findings {
     }
 
     public static Finding consumerGap(String consumer, long blocks) {
-        String text = "The consumer " + consumer + " has missed the events of up to " + blocks
+        String text = "The consumer " + consumer + " waits for, or has missed, the events of up to " + blocks
                 + " blocks, which this node lacks.";
         return of(Cause.CONSUMER_GAP, text, "consumer", consumer, "blocks", blocks);
     }

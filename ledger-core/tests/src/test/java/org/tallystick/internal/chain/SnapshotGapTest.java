@@ -337,7 +337,7 @@ class SnapshotGapTest {
         return repairer;
     }
 
-    private List<Health.ConsumerGap> consumerGaps(StoreRepairer repairer) {
+    private List<Health.Finding> consumerGaps(StoreRepairer repairer) {
         return chain.consumers().gaps(OptionalLong.empty(), repairer.unavailable());
     }
 
@@ -352,7 +352,7 @@ class SnapshotGapTest {
 
         chain.consumers().release("export", repairer.unavailable());
         assertThat(repairer.nextAvailable(11)).isEqualTo(11);
-        assertThat(consumerGaps(repairer)).containsExactly(new Health.ConsumerGap("relay", 10));
+        assertThat(consumerGaps(repairer)).containsExactly(Findings.consumerGap("relay", 10));
 
         chain.consumers().release("relay", repairer.unavailable());
         chain = FinalChain.open(store, GENESIS);
@@ -377,7 +377,7 @@ class SnapshotGapTest {
         StoreRepairer repairer = repairerAmongPeersWithoutBlocks();
 
         assertThat(repairer.nextAvailable(26)).isEqualTo(26);
-        assertThat(consumerGaps(repairer)).containsExactly(new Health.ConsumerGap("export", 5));
+        assertThat(consumerGaps(repairer)).containsExactly(Findings.consumerGap("export", 5));
     }
 
     @Test
@@ -393,7 +393,7 @@ class SnapshotGapTest {
         executeUpTo(286);
 
         assertThat(repairer.nextAvailable(11)).isEqualTo(21);
-        assertThat(consumerGaps(repairer)).containsExactly(new Health.ConsumerGap("export", 10));
+        assertThat(consumerGaps(repairer)).containsExactly(Findings.consumerGap("export", 10));
     }
 
     @Test
@@ -406,7 +406,7 @@ class SnapshotGapTest {
         chain.advanceConsumer("export", 21);
         backfill(11, 20);
 
-        assertThat(consumerGaps(repairer)).containsExactly(new Health.ConsumerGap("export", 10));
+        assertThat(consumerGaps(repairer)).containsExactly(Findings.consumerGap("export", 10));
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.governance.GovernanceContract;
