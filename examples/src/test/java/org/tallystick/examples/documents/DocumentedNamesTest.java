@@ -33,8 +33,8 @@ class DocumentedNamesTest {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```(\\w*)\\n(.*?)^ *``` *$");
     private static final Pattern GENERATED = Pattern.compile("(?s)<!-- generated: .*?<!-- end -->");
     private static final Pattern SPAN = Pattern.compile("`([^`]+)`");
-    private static final Pattern IDENTIFIER =
-            Pattern.compile("(?<![\\w/#'\"-])(?:[A-Z]\\w*[a-z]\\w*|[a-z]+[A-Z]\\w*|[a-z]\\w*(?=\\()|[A-Z]+(?:_[A-Z0-9]+)+)(?![\\w/])");
+    private static final Pattern IDENTIFIER = Pattern.compile(
+            "(?<![\\w/#'\"-])(?:[A-Z]\\w*[a-z]\\w*|[a-z]+[A-Z]\\w*|[a-z]\\w*(?=\\()|[A-Z]+(?:_[A-Z0-9]+)+)(?![\\w/])");
     private static final Pattern CAPITALIZED = Pattern.compile("\\b([A-Z]\\w+)");
     private static final Pattern ARGUMENT = Pattern.compile("(?<=\\(|, )[a-z]\\w*(?=[,)])");
     private static final Pattern MEMBER = Pattern.compile("\\b([A-Z]\\w+)(?=(?:\\.|#|::)(\\w+))");
@@ -69,7 +69,8 @@ class DocumentedNamesTest {
                         .forEach(row -> settings.addAll(List.of(row.group(1), row.group(2))));
             } else if (file.endsWith("metrics.md")) { // also generated; Micrometer's names have dots
                 groups(METRIC_ROW, Files.readString(file)).forEach(metric -> settings.add(metric.replace('_', '.')));
-            } else if (file.startsWith(ROOT.resolve("benchmarks")) && file.toString().endsWith(".java")) {
+            } else if (file.startsWith(ROOT.resolve("benchmarks"))
+                    && file.toString().endsWith(".java")) {
                 groups(Pattern.compile("\\bname = \"([a-z-]+)\""), Files.readString(file))
                         .forEach(benchmarks::add);
             }
@@ -124,7 +125,9 @@ class DocumentedNamesTest {
         for (MatchResult block : matches(BLOCK, markdown).toList()) {
             if (block.group(1).equals("java")) {
                 ownCode.append(block.group(2));
-                groups(CALL, block.group(2)).filter(name -> !sources.contains(name)).forEach(missing::add);
+                groups(CALL, block.group(2))
+                        .filter(name -> !sources.contains(name))
+                        .forEach(missing::add);
                 addMissingMembers(block.group(2), missing);
             } else if (block.group(1).equals("properties")) {
                 groups(PROPERTY, block.group(2)).filter(key -> !isSetting(key)).forEach(missing::add);
@@ -152,7 +155,8 @@ class DocumentedNamesTest {
 
     private void addMissingMembers(String code, Set<String> missing) {
         matches(MEMBER, code)
-                .filter(use -> sources.declaresType(use.group(1)) && !use.group(1).equals("List"))
+                .filter(use ->
+                        sources.declaresType(use.group(1)) && !use.group(1).equals("List"))
                 .filter(use -> !use.group(2).matches("class|java|new|values|valueOf|toString"))
                 .filter(use -> !sources.hasMember(use.group(1), use.group(2)))
                 .forEach(use -> missing.add(use.group(1) + "." + use.group(2)));
@@ -190,4 +194,3 @@ class DocumentedNamesTest {
         return pattern.matcher(text).results();
     }
 }
-

@@ -275,4 +275,3 @@ class DocumentsTest {
         return text.replaceAll("\\s", "");
     }
 }
-

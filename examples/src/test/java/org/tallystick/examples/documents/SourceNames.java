@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 
 /** An index of the names in the project's code and configuration files. A name that occurs only in a comment does not count. */
 final class SourceNames {
-    private static final Pattern NO_SOURCE =
-            Pattern.compile(".*(\\.(md|png|svg|zip|jar|xlsx)|api\\.txt|package-lock\\.json|DocumentedNamesTest\\.java)");
+    private static final Pattern NO_SOURCE = Pattern.compile(
+            ".*(\\.(md|png|svg|zip|jar|xlsx)|api\\.txt|package-lock\\.json|DocumentedNamesTest\\.java)");
     private static final Pattern STRING_OR_COMMENT =
             Pattern.compile("(?s)(\"\"\".*?\"\"\"|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'\\\\?.')|//[^\\n]*|/\\*.*?\\*/");
     private static final Pattern TEST_CODE = Pattern.compile("src.test|testkit|fixtures");
@@ -40,8 +40,7 @@ final class SourceNames {
 
         /** Documents shorten the long names of test methods. */
         boolean has(String member) {
-            return words.contains(member)
-                    || (isTest && words.stream().anyMatch(word -> word.startsWith(member)));
+            return words.contains(member) || (isTest && words.stream().anyMatch(word -> word.startsWith(member)));
         }
     }
 
@@ -107,4 +106,3 @@ final class SourceNames {
         return pattern.matcher(text).results().map(MatchResult::group).toList();
     }
 }
-

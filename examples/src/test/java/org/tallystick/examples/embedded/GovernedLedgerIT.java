@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.CallOutcome;
 import org.tallystick.api.ContractRefs;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;

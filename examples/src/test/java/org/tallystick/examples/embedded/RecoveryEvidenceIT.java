@@ -180,7 +180,10 @@ class RecoveryEvidenceIT {
 
             Ledger observer = cluster.start(1, builder -> builder.retention(shortest));
             await().atMost(TIMEOUT)
-                    .until(() -> observer.health().findings(Health.Cause.CONSUMER_GAP).size() == 2);
+                    .until(() -> observer.health()
+                                    .findings(Health.Cause.CONSUMER_GAP)
+                                    .size()
+                            == 2);
             long resumed = observer.chain().firstRetained();
             Health.Finding gap = Findings.consumerGap("export", resumed - next);
             assertThat(findings(observer, Health.Cause.CONSUMER_GAP)).contains(gap);

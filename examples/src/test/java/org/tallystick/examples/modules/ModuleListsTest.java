@@ -108,4 +108,3 @@ class ModuleListsTest {
         return poms;
     }
 }
-

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.AppendOnlyLog;
 import org.tallystick.api.BlockRef;
-import org.tallystick.api.CallOutcome;
 import org.tallystick.api.Health;
 import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.KeyHistory;

@@ -8,7 +8,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.BlockRef;
-import org.tallystick.api.CallOutcome;
 import org.tallystick.api.Health;
 import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.KeyHistory;

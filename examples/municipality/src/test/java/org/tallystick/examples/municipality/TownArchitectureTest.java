@@ -23,8 +23,7 @@ import org.tallystick.examples.municipality.app.TownApplication;
 class TownArchitectureTest {
     private static final Path SOURCES = Path.of("src/main/java/org/tallystick/examples/municipality");
     private static final Path TOWN_PAGES = Path.of("src/main/resources/org/tallystick/examples/municipality/pages");
-    private static final Path KIT_PAGES =
-            Path.of("application/src/main/resources/org/tallystick/application/pages");
+    private static final Path KIT_PAGES = Path.of("application/src/main/resources/org/tallystick/application/pages");
 
     /** Matches the first string that is a name, in a call that rejects an operation. */
     private static final Pattern REJECTION =

@@ -169,4 +169,3 @@ final class ErrorsReference {
         return table;
     }
 }
-

@@ -55,7 +55,8 @@ class ReferencePagesTest {
 
     @Test
     void theApplicationKitsPageMatchesTheCode() throws IOException {
-        PublishedSources kit = PublishedSources.read(module -> module.artifactId().equals("tallystick-application"));
+        PublishedSources kit =
+                PublishedSources.read(module -> module.artifactId().equals("tallystick-application"));
         Map<String, String> blocks = new SettingsReference(kit).kitBlocks();
         blocks.put("sign-in", new ErrorsReference(kit).signInErrors());
 
@@ -84,4 +85,3 @@ class ReferencePagesTest {
                 .hasContent(expected);
     }
 }
-

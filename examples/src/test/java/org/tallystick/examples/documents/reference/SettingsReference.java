@@ -200,4 +200,3 @@ final class SettingsReference {
         return tables.computeIfAbsent(block, unused -> new MarkdownTable(headings));
     }
 }
-

@@ -35,9 +35,9 @@ import org.tallystick.node.Setting;
 import org.tallystick.node.SettingsFile;
 import org.tallystick.node.internal.EngineJarFiles;
 import org.tallystick.node.internal.MemberCard;
+import org.tallystick.node.internal.PortReservations;
 import org.tallystick.node.internal.setup.TestNetworkWriter;
 import org.tallystick.node.internal.setup.TestNetworkWriter.Node;
-import org.tallystick.node.internal.PortReservations;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.support.AtomicFiles;
 

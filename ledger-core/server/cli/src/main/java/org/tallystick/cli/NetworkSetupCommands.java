@@ -464,7 +464,8 @@ final class NetworkSetupCommands {
 
     /** Membership cannot be added to a ledger later, so its creator is told while the file can still be replaced. */
     static String warningIfOpen(Genesis genesis) {
-        boolean isOpen = !genesis.lists(Genesis.MEMBERS_CONTRACT) && genesis.economy().isEmpty();
+        boolean isOpen =
+                !genesis.lists(Genesis.MEMBERS_CONTRACT) && genesis.economy().isEmpty();
         return isOpen && genesis.governance().isPresent()
                 ? "\nWarning: any account may write, without a quota, and that cannot be changed later."
                         + " To let only admitted accounts write, start again with --closed."

@@ -103,8 +103,8 @@ final class TemplateCommand implements Local {
         }
         new LedgerTemplate(model, members, allRoles).save(file);
         Hash hash = Sha256.hash(Files.readAllBytes(file));
-        return Reply.ok("Members: " + members.size() + "." + NetworkSetupCommands.warningIfOpen(model) + "\nSend " + file
-                        + " to all members, and confirm its SHA-256 over a separate channel:\n" + hash)
+        return Reply.ok("Members: " + members.size() + "." + NetworkSetupCommands.warningIfOpen(model) + "\nSend "
+                        + file + " to all members, and confirm its SHA-256 over a separate channel:\n" + hash)
                 .with("sha256", hash);
     }
 

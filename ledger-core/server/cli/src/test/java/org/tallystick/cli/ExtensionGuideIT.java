@@ -38,8 +38,7 @@ class ExtensionGuideIT {
     private static final Path GUIDE = Path.of("../../docs/extend/writing-an-extension.md");
     private static final Pattern FILE =
             Pattern.compile("[Ss]ave\\sthis\\sas\\s`([^`]+)`:\n\n```\\w*\n(.*?)```", Pattern.DOTALL);
-    private static final Pattern OF_AN_EXTENSION =
-            Pattern.compile("tallystick-(anchor|ballot|relay)-.*");
+    private static final Pattern OF_AN_EXTENSION = Pattern.compile("tallystick-(anchor|ballot|relay)-.*");
 
     private final String gatewayAddress = Terminal.freeAddress();
 

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.function.Executable;
-import org.tallystick.fixtures.Programs;
 import org.tallystick.api.Health.Cause;
+import org.tallystick.fixtures.Programs;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.support.AtomicFiles;
 

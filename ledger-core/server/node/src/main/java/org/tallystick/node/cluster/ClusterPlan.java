@@ -15,9 +15,9 @@ import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingsFile;
+import org.tallystick.node.internal.PortReservations;
 import org.tallystick.node.internal.setup.TestNetworkWriter;
 import org.tallystick.node.internal.setup.TestNetworkWriter.Role;
-import org.tallystick.node.internal.PortReservations;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.support.AtomicFiles;
 
