@@ -195,7 +195,7 @@ class DocumentsTest {
         for (String document : List.of(
                 "reference/threat-model.md",
                 "reference/threat-catalogue.md",
-                "../../examples/municipality/docs/threats.md",
+                "../../examples/municipality/threats.md",
                 "reference/invariants.md",
                 "reference/attachments.md",
                 "reference/ballots.md",
