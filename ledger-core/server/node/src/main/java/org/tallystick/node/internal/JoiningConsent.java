@@ -24,13 +24,13 @@ public final class JoiningConsent {
     private final Ledger ledger;
     private final JoiningNode node;
     private final Path file;
-    private boolean isInForce;
+    private boolean isActive;
 
     JoiningConsent(Ledger ledger, JoiningNode node) {
         this.ledger = ledger;
         this.node = node;
         this.file = node.files().apply(FILE);
-        this.isInForce = Files.exists(file);
+        this.isActive = Files.exists(file);
     }
 
     /** Gives the consent for the next start of a node, in the {@link #FILE} of its directory. */
@@ -50,8 +50,8 @@ public final class JoiningConsent {
 
     /** Starts to accept the next code that the node needs; empty if there is none, or the consent has ended. */
     Optional<CompletableFuture<Void>> acceptNext() {
-        isInForce = isInForce && Files.exists(file);
-        if (!isInForce) {
+        isActive = isActive && Files.exists(file);
+        if (!isActive) {
             return Optional.empty();
         }
         // Read first: a release that follows the node's admission must not be accepted.
@@ -74,7 +74,7 @@ public final class JoiningConsent {
         } catch (IOException e) {
             throw new UncheckedIOException(file + " cannot be deleted; delete it by hand", e);
         } finally {
-            isInForce = false;
+            isActive = false;
         }
     }
 }
