@@ -74,7 +74,10 @@ async function classLine(dataClass) {
     [t('privacy.holders'), holders.length > 0 ? organisationsOf(holders) : none],
     [t('privacy.notConsented'), invited.length > 0 ? organisationsOf(invited) : null],
     [t('privacy.term'), phrase('privacy.days', { days: number(days) })],
-    [t('privacy.cancellationPeriod'), cancellationHours > 0 ? phrase('privacy.hours', { hours: number(cancellationHours) }) : none],
+    [
+      t('privacy.cancellationPeriod'),
+      cancellationHours > 0 ? phrase('privacy.hours', { hours: number(cancellationHours) }) : none,
+    ],
     [t('privacy.readers'), grants.length > 0 ? grants.map(grantLine) : none],
   );
   const where = `value.terms.dataClass.name:eq:${encodeURIComponent(dataClass.name)}`;
