@@ -79,7 +79,14 @@ public interface AccountClient {
      *     were already in flight may still be executed, so each call must check that it is next in sequence. No call is signed
      *     twice.
      */
-    <R> CompletableFuture<List<CallResult<R>>> callInOrder(List<? extends Call<R>> calls);
+    default <R> CompletableFuture<List<CallResult<R>>> callInOrder(List<? extends Call<R>> calls) {
+        return this.<R>callInOrderForOutcomes(calls)
+                .thenApply(
+                        outcomes -> outcomes.stream().map(CallOutcome::orThrow).toList());
+    }
+
+    /** Like {@link #callInOrder}, but completes normally. The list ends with the first unsuccessful call, which shows where to resume. */
+    <R> CompletableFuture<List<CallOutcome<R>>> callInOrderForOutcomes(List<? extends Call<R>> calls);
 
     /**
      * Signs a transaction without submitting it, so that the application can persist it first. Its lane stays reserved until it

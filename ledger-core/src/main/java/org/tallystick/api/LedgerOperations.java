@@ -67,7 +67,7 @@ public interface LedgerOperations {
 
     /**
      * Ends a consumer's {@link Health.Cause#CONSUMER_GAP} finding, and stops retaining blocks for it until it advances again. A running
-     * projection keeps its blocks. So does a consumer that waits at a {@linkplain Health.HistoryGap gap} which no peer serves: it
+     * projection keeps its blocks. So does a consumer that waits at a {@linkplain Health.Cause#HISTORY_GAP gap} which no peer serves: it
      * may then skip that gap. Blocks until that is on disk.
      *
      * @return false if there is no such consumer

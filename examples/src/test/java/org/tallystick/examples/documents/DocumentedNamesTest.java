@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -46,6 +47,23 @@ class DocumentedNamesTest {
     private static final Pattern SETTING_ROW = Pattern.compile("(?m)^\\| `([\\w.-]+)`<br>`(\\w+)`");
     private static final Pattern METRIC_ROW = Pattern.compile("(?m)^\\| `(tallystick_\\w+)`");
     private static final Pattern SETTING_GROUP = Pattern.compile("(gateway|host|sql|anchor|tallystick)\\.[a-z.-]+");
+
+    private static final Pattern INSTANTIATED = Pattern.compile("\\bnew ([A-Z]\\w*)");
+    private static final Pattern ROUTE_OR_METRIC = Pattern.compile("(/v1/[a-z-]+|\\btallystick_[a-z_]+[a-z]\\b)");
+    private static final Pattern RECEIVER = Pattern.compile("\\b([a-z]+)(?:\\(\\))?(?=\\.([a-z]\\w*)\\()");
+
+    /** The types that the documents mean by their usual variables and accessors, in Java or in JavaScript. */
+    private static final Map<String, List<String>> RECEIVER_TYPES = Map.of(
+            "ledger", List.of("Ledger", "Tallystick", "RemoteLedger", "Client"),
+            "account", List.of("AccountClient"),
+            "cluster", List.of("LocalCluster", "SimCluster"),
+            "harness", List.of("ContractTestHarness"),
+            "context", List.of("CallContext", "QueryContext"),
+            "operations", List.of("LedgerOperations"),
+            "governance", List.of("LedgerGovernance"),
+            "chain", List.of("LedgerChain"),
+            "state", List.of("LedgerState"),
+            "health", List.of("Health"));
 
     /** Names that belong to other software, or that a page makes up as an example. */
     private static final Path FOREIGN_NAMES = Path.of("src/test/resources/foreign-names.txt");
@@ -107,6 +125,12 @@ class DocumentedNamesTest {
                 "`LedgerBuilder.append(text)`                  | LedgerBuilder.append",
                 "`LinksTest#noSuchCase`                        | LinksTest.noSuchCase",
                 "`ledger.rewind()`, or `unwindd()`             | unwindd",
+                "`account.callAll(a, b)`                       | account.callAll",
+                "`ledger.operations().diagnosis()`             | operations.diagnosis",
+                "`CallResult.resultOrThrow`                    | CallResult.resultOrThrow",
+                "`GET /v1/diagnosis`                           | /v1/diagnosis",
+                "`tallystick_no_such_metric`                   | tallystick_no_such_metric",
+                "```java~new NoSuchClass();~```                | NoSuchClass",
                 "the reason `NO_SUCH_REASON`                   | NO_SUCH_REASON",
                 "set `keep-all-blocks=true`                    | keep-all-blocks",
                 "set `gateway.keep-blocks`                     | gateway.keep-blocks",
@@ -127,6 +151,9 @@ class DocumentedNamesTest {
                 ownCode.append(block.group(2));
                 groups(CALL, block.group(2))
                         .filter(name -> !sources.contains(name))
+                        .forEach(missing::add);
+                groups(INSTANTIATED, block.group(2))
+                        .filter(type -> !sources.contains(type))
                         .forEach(missing::add);
                 addMissingMembers(block.group(2), missing);
             } else if (block.group(1).equals("properties")) {
@@ -150,10 +177,18 @@ class DocumentedNamesTest {
                 .forEach(missing::add);
         groups(OPTION, span).filter(option -> !sources.contains(option)).forEach(missing::add);
         groups(SETTING, span).filter(key -> !isSetting(key)).forEach(missing::add);
+        groups(ROUTE_OR_METRIC, span)
+                .filter(name -> !sources.contains(name) && !settings.contains(name.replace('_', '.')))
+                .forEach(missing::add);
         addMissingMembers(span, missing);
     }
 
     private void addMissingMembers(String code, Set<String> missing) {
+        matches(RECEIVER, code)
+                .filter(call -> RECEIVER_TYPES.containsKey(call.group(1)))
+                .filter(call -> RECEIVER_TYPES.get(call.group(1)).stream()
+                        .noneMatch(type -> sources.hasMember(type, call.group(2))))
+                .forEach(call -> missing.add(call.group(1) + "." + call.group(2)));
         matches(MEMBER, code)
                 .filter(use ->
                         sources.declaresType(use.group(1)) && !use.group(1).equals("List"))

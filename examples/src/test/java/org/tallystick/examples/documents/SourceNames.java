@@ -20,6 +20,8 @@ final class SourceNames {
             Pattern.compile("(?s)(\"\"\".*?\"\"\"|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'\\\\?.')|//[^\\n]*|/\\*.*?\\*/");
     private static final Pattern TEST_CODE = Pattern.compile("src.test|testkit|fixtures");
     private static final Pattern WORD = Pattern.compile("\\w+");
+    private static final Pattern UNQUALIFIED = Pattern.compile("(?<![\\w.\"])\\w+");
+    private static final Pattern ROUTE = Pattern.compile("/v1/[a-z-]+");
     private static final Pattern HYPHENATED = Pattern.compile("-{0,2}[a-z][a-z0-9]*+(?:-[a-z0-9]++)++|--[a-z]\\w*");
     private static final Pattern DOTTED = Pattern.compile("\\b[a-z][\\w-]*+(?:\\.[a-z][\\w-]*+)++");
     private static final Pattern TYPE = Pattern.compile("\\b(?:class|interface|enum|record) ([A-Z]\\w*)");
@@ -60,7 +62,7 @@ final class SourceNames {
         List<String> identifiers = find(WORD, path + " " + code);
         if (path.endsWith(".java") || path.endsWith("js")) {
             SourceFile file = new SourceFile(TEST_CODE.matcher(path).find());
-            file.words.addAll(identifiers);
+            file.words.addAll(find(UNQUALIFIED, code));
             SUPERTYPES.matcher(code).results().forEach(list -> file.supertypes.addAll(find(WORD, list.group(1))));
             TYPE.matcher(code)
                     .results()
@@ -73,10 +75,13 @@ final class SourceNames {
             productWords.addAll(identifiers);
         }
         words.addAll(find(DOTTED, code));
+        if (path.contains("main") && path.endsWith(".java")) {
+            words.addAll(find(ROUTE, code));
+        }
         words.addAll(find(HYPHENATED, path + " " + code));
     }
 
-    /** Returns whether an identifier, an option, or a name with hyphens or dots occurs anywhere. */
+    /** Returns whether an identifier, an option, a route, or a name with hyphens or dots occurs anywhere. */
     boolean contains(String name) {
         return words.contains(name);
     }
@@ -90,7 +95,7 @@ final class SourceNames {
         return declarations.containsKey(simpleName);
     }
 
-    /** Returns whether the name occurs in a file that declares the type, or a supertype of a type in that file. */
+    /** Returns whether the name occurs without a qualifier in a file that declares the type, or a supertype of a type in that file. */
     boolean hasMember(String type, String member) {
         return hasMember(type, member, new HashSet<>());
     }

@@ -300,6 +300,17 @@ abstract class LedgerClientContract {
     }
 
     @Test
+    void theOutcomesOfCallsInOrderEndWithTheFirstRevert() {
+        Grants.Withdraw absent = new Grants.Withdraw(-9);
+        account.call(grant(141)).join();
+
+        assertThat(account.callInOrderForOutcomes(List.of(new Grants.Withdraw(141), absent, absent))
+                        .join())
+                .extracting(outcome -> outcome.receiptOrThrow().succeeded())
+                .containsExactly(true, false);
+    }
+
+    @Test
     void callsInOrderAreExecutedInOrder() {
         List<Grants.Give> calls =
                 LongStream.range(100, 140).mapToObj(LedgerClientContract::grant).toList();

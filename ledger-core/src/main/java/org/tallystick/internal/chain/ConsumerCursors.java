@@ -44,9 +44,14 @@ public final class ConsumerCursors {
      *
      * @param next the first block that it needs
      * @param missed the number of blocks that it has passed while the node lacked them
-     * @param acknowledged how many of those, and of the lacking blocks ahead of it, the operator has accepted
+     * @param acknowledged how many of those the operator has accepted
+     * @param accepted the lacking blocks that the operator has allowed it to skip
      */
-    private record Cursor(long next, long missed, long acknowledged) {}
+    private record Cursor(long next, long missed, long acknowledged, BlockRanges accepted) {
+        Cursor(long next, long missed, long acknowledged) {
+            this(next, missed, acknowledged, BlockRanges.NONE);
+        }
+    }
 
     private final LedgerStore store;
     private volatile Map<String, Cursor> cursors; // as on disk; replaced under this, never changed
@@ -60,7 +65,9 @@ public final class ConsumerCursors {
             CanonicalReader in = new CanonicalReader(row == null ? new byte[0] : row);
             while (in.remaining() > 0) {
                 String name = new String(in.bytes16("name", 3 * MAX_NAME_LENGTH).toArray(), StandardCharsets.UTF_8);
-                stored.put(name, new Cursor(in.u64("next"), in.u64("missed"), in.u64("acknowledged")));
+                stored.put(
+                        name,
+                        new Cursor(in.u64("next"), in.u64("missed"), in.u64("acknowledged"), BlockRanges.read(in)));
             }
         } catch (MalformedException e) {
             throw ChainReader.corrupt("consumers", e);
@@ -87,10 +94,8 @@ public final class ConsumerCursors {
      */
     synchronized void advance(String name, long next, long head, BlockRanges lacking) {
         Cursor old = cursors.getOrDefault(name, new Cursor(next, 0, 0));
-        Cursor moved = new Cursor(next, old.missed() + lacked(old, next, lacking), 0);
-        // Accepted blocks that backfill has fetched since must not excuse a later gap.
-        long acknowledged = Math.min(old.acknowledged(), unacknowledged(moved, lacking));
-        move(name, new Cursor(next, moved.missed(), acknowledged), head);
+        long missed = old.missed() + lacked(old, next, lacking);
+        move(name, new Cursor(next, missed, old.acknowledged(), old.accepted().without(0, next)), head);
     }
 
     /** Moves the projection, which counts its missed blocks itself, and can get them later. */
@@ -103,7 +108,7 @@ public final class ConsumerCursors {
     public synchronized void rewind(String name, long next) {
         Cursor old = cursors.getOrDefault(name, new Cursor(NONE, 0, 0));
         if (next < old.next()) {
-            put(name, new Cursor(next, old.missed(), old.acknowledged()));
+            put(name, new Cursor(next, old.missed(), old.acknowledged(), old.accepted()));
         }
     }
 
@@ -113,6 +118,7 @@ public final class ConsumerCursors {
                 || moved.next() < old.next()
                 || moved.missed() != old.missed()
                 || moved.acknowledged() != old.acknowledged()
+                || !moved.accepted().equals(old.accepted())
                 || isLagging(name, head);
         if (isDue && !moved.equals(old)) {
             put(name, moved);
@@ -125,22 +131,16 @@ public final class ConsumerCursors {
         return cursor != null && cursor.next() <= head - MAX_LAG;
     }
 
-    /**
-     * Returns whether any consumer needs a gap, and the operator has not accepted its loss.
-     *
-     * @param unavailable the pruned blocks, and the gaps that no peer serves
-     */
-    public boolean isAwaited(BlockRange gap, BlockRanges unavailable) {
-        return cursors.entrySet().stream()
-                .anyMatch(consumer -> awaits(consumer.getKey(), consumer.getValue(), gap, unavailable));
+    /** Returns whether any consumer needs a gap, and the operator has not accepted its loss. */
+    public boolean isAwaited(BlockRange gap) {
+        return cursors.entrySet().stream().anyMatch(consumer -> awaits(consumer.getKey(), consumer.getValue(), gap));
     }
 
     /** The projection never waits, since it writes a gap's events when they arrive. Pruned blocks start at 0, and never arrive. */
-    private static boolean awaits(String name, Cursor cursor, BlockRange range, BlockRanges unavailable) {
+    private static boolean awaits(String name, Cursor cursor, BlockRange range) {
         return !name.equals(PROJECTION)
                 && range.from() > 0
-                && cursor.next() <= range.to()
-                && unacknowledged(cursor, unavailable) > 0;
+                && lacked(cursor, Long.MAX_VALUE, new BlockRanges(List.of(range))) > 0;
     }
 
     /** Lets a waiting consumer skip its gaps, and forgets any other consumer; durable on return. Returns false if there is none. */
@@ -150,9 +150,8 @@ public final class ConsumerCursors {
         if (old == null) {
             return false;
         }
-        if (unavailable.list().stream().anyMatch(range -> awaits(name, old, range, unavailable))) {
-            long acknowledged = old.acknowledged() + unacknowledged(old, unavailable);
-            changed.put(name, new Cursor(old.next(), old.missed(), acknowledged));
+        if (unavailable.list().stream().anyMatch(range -> awaits(name, old, range))) {
+            changed.put(name, new Cursor(old.next(), old.missed(), old.missed(), unavailable));
         }
         write(changed);
         return true;
@@ -194,10 +193,14 @@ public final class ConsumerCursors {
         return cursor.missed() + lacked(cursor, Long.MAX_VALUE, unavailable) - cursor.acknowledged();
     }
 
-    /** Counts the unavailable blocks from a cursor up to a height, exclusive. The genesis block has no events to miss. */
+    /** Counts the unaccepted lacking blocks from a cursor up to a height, exclusive. The genesis block has no events to miss. */
     private static long lacked(Cursor cursor, long end, BlockRanges unavailable) {
         long first = Math.max(1, cursor.next());
-        return unavailable.list().stream()
+        BlockRanges unaccepted = unavailable;
+        for (BlockRange range : cursor.accepted().list()) {
+            unaccepted = unaccepted.without(range.from(), range.to() + 1);
+        }
+        return unaccepted.list().stream()
                 .mapToLong(range -> Math.max(0, Math.min(end, range.to() + 1) - Math.max(first, range.from())))
                 .sum();
     }
@@ -222,10 +225,11 @@ public final class ConsumerCursors {
 
     private void write(Map<String, Cursor> changed) {
         CanonicalWriter out = new CanonicalWriter(256);
-        changed.forEach((name, cursor) -> out.bytes16(Bytes.utf8(name))
-                .u64(cursor.next())
-                .u64(cursor.missed())
-                .u64(cursor.acknowledged()));
+        changed.forEach((name, cursor) -> cursor.accepted()
+                .write(out.bytes16(Bytes.utf8(name))
+                        .u64(cursor.next())
+                        .u64(cursor.missed())
+                        .u64(cursor.acknowledged())));
         store.commit(new WriteBatch().put(ColumnFamily.META, Columns.CONSUMERS, out.toArray()));
         publish(changed);
     }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.tallystick.api.CallBatch;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.registry.RegistryContract;
@@ -54,6 +55,9 @@ final class ClientCodecs {
 
     /** Returns the codec of the newest copy that has the record class; throws {@link IllegalArgumentException} if there is none. */
     ContractCodec codec(Class<?> type) {
+        if (type == CallBatch.class) {
+            throw new IllegalArgumentException("only an account can send a CallBatch; list its calls here instead");
+        }
         ContractCodec codec = byRecord.get(type);
         if (codec == null) {
             throw new IllegalArgumentException("the ledger lists no contract with " + type.getName()

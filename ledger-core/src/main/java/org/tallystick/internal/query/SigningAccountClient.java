@@ -15,7 +15,6 @@ import java.util.function.UnaryOperator;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallBatch;
 import org.tallystick.api.CallOutcome;
-import org.tallystick.api.CallResult;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;
@@ -120,12 +119,12 @@ public record SigningAccountClient(
     }
 
     @Override
-    public <R> CompletableFuture<List<CallResult<R>>> callInOrder(List<? extends Call<R>> calls) {
+    public <R> CompletableFuture<List<CallOutcome<R>>> callInOrderForOutcomes(List<? extends Call<R>> calls) {
         return callInOrder(List.copyOf(calls), new ArrayList<>());
     }
 
     /** Sends the next calls that have no result yet, and continues while all succeed. */
-    private <R> CompletableFuture<List<CallResult<R>>> callInOrder(List<Call<R>> calls, List<CallResult<R>> results) {
+    private <R> CompletableFuture<List<CallOutcome<R>>> callInOrder(List<Call<R>> calls, List<CallOutcome<R>> results) {
         if (results.size() == calls.size()) {
             return CompletableFuture.completedFuture(List.copyOf(results));
         }
@@ -135,7 +134,16 @@ public record SigningAccountClient(
         List<Call<?>> untyped = List.copyOf(next);
         return afterDeposits(untyped, () -> signInOneLane(untyped))
                 .thenCompose(signed -> submitInOrder(next, signed, results))
-                .thenCompose(succeeded -> callInOrder(calls, results));
+                .exceptionally(fault -> {
+                    if (fault.getCause() instanceof SubmitException unsigned) {
+                        results.add(new CallOutcome<>(unsigned.result(), next.get(0), backend.codecs()));
+                        return false;
+                    }
+                    throw new CompletionException(fault.getCause());
+                })
+                .thenCompose(allSucceeded -> allSucceeded
+                        ? callInOrder(calls, results)
+                        : CompletableFuture.completedFuture(List.copyOf(results)));
     }
 
     private CompletableFuture<List<SignedTransaction>> signInOneLane(List<Call<?>> calls) {
@@ -166,15 +174,20 @@ public record SigningAccountClient(
         });
     }
 
-    /** Submits all concurrently, and collects their results. Fails with the first that is unsuccessful. */
-    private <R> CompletableFuture<Void> submitInOrder(
-            List<Call<R>> calls, List<SignedTransaction> signed, List<CallResult<R>> results) {
-        CompletableFuture<Void> soFar = CompletableFuture.completedFuture(null);
+    /** Submits all concurrently, and collects their outcomes up to the first failure. Completes with whether all succeeded. */
+    private <R> CompletableFuture<Boolean> submitInOrder(
+            List<Call<R>> calls, List<SignedTransaction> signed, List<CallOutcome<R>> results) {
+        CompletableFuture<Boolean> soFar = CompletableFuture.completedFuture(true);
         for (int i = 0; i < calls.size(); i++) {
             Call<R> call = calls.get(i);
             CompletableFuture<SubmitResult> submitted = submitUntilKnown(signed.get(i));
-            soFar = soFar.thenCompose(succeeded -> submitted)
-                    .thenAccept(result -> results.add(new CallOutcome<>(result, call, backend.codecs()).orThrow()));
+            soFar = soFar.thenCompose(allSucceeded -> !allSucceeded
+                    ? CompletableFuture.completedFuture(false)
+                    : submitted.thenApply(result -> {
+                        results.add(new CallOutcome<>(result, call, backend.codecs()));
+                        return result instanceof SubmitResult.Final done
+                                && done.receipt().succeeded();
+                    }));
         }
         return soFar;
     }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.tallystick.api.CallBatch;
 import org.tallystick.api.ContractCodecs;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.RecordContract;
@@ -78,6 +79,9 @@ public final class DiscoveredCodecs implements ContractCodecs {
     }
 
     private synchronized ContractCodec discover(Class<?> type) {
+        if (type == CallBatch.class) {
+            throw new IllegalArgumentException("only an account can send a CallBatch; list its calls here instead");
+        }
         if (!byRecord.containsKey(type)) {
             builtInWith(type).or(() -> enclosing(type)).ifPresent(this::add);
         }

@@ -141,8 +141,8 @@ public final class StoreRepairer {
 
     /** See {@link org.tallystick.api.LedgerChain#nextAvailable}. */
     public long nextAvailable(long height) {
-        // Peers can lie, so their word may end a plain subscription, but never moves a durable consumer.
-        return chain.prunedAndGaps(gap -> isStuck(gap) && !chain.consumers().isAwaited(gap, unavailable()))
+        // Peers can lie, so their word makes a gap unavailable only if no durable consumer waits for it.
+        return chain.prunedAndGaps(gap -> isStuck(gap) && !chain.consumers().isAwaited(gap))
                 .nextOutside(Math.max(0, height));
     }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.tallystick.api.CallBatch;
 import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.KeyHistory;
 import org.tallystick.api.LedgerAttachments.OpenAttachment;
@@ -273,27 +274,26 @@ public final class ContractTestHarness {
     // Calls and queries
 
     /**
-     * Executes a call, and commits its changes if it succeeds. Its attachments are deposited first. A missing retention class
+     * Executes a call or a {@link CallBatch}, and commits its changes if it succeeds. Its attachments are deposited first. A missing retention class
      * is created with ten years' retention and no cancellation period.
      *
-     * @throws ContractRevert if a contract reverts it; {@link ContractRevert#reason()} has the record
+     * @throws ContractRevert if a contract reverts it; {@link ContractRevert#reason()} has the record, and
+     *     {@link ContractRevert#call()} the index in a batch
      * @throws IllegalStateException if it fails on the ledger, is rejected, or exceeds an execution limit. The message gives
      *     the reason, and the cause is the contract's exception
      */
+    @SuppressWarnings("unchecked") // a batch is a call whose R is Results
     public <R> R call(AccountId sender, Call<R> call) throws ContractRevert {
+        if (call instanceof CallBatch batch) {
+            return (R) callBatch(sender, batch.calls());
+        }
         ContractCodec codec = contracts.codecOf(call.getClass());
         deposit(sender, call);
         Bytes response = call(sender, codec.id(), codec.encode(call));
         return decoded(() -> codec.decodeResult(call, response));
     }
 
-    /**
-     * Executes several calls atomically in one transaction; see {@link #call(AccountId, Call)}.
-     *
-     * @throws ContractRevert whose {@link ContractRevert#call()} is the index of the reverting call
-     */
-    public BatchContract.Results callAll(AccountId sender, Call<?>... calls) throws ContractRevert {
-        List<Call<?>> all = List.of(calls);
+    private BatchContract.Results callBatch(AccountId sender, List<? extends Call<?>> all) throws ContractRevert {
         for (Call<?> call : all) {
             deposit(sender, call);
         }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.CallBatch;
 import org.tallystick.contract.AmountBelowZero;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
@@ -30,11 +31,12 @@ class HarnessBatchTest {
     @Test
     void aBatchHasTypedResultsAndARevertHasItsIndex() throws ContractRevert {
         Issue euros = new Issue("EUR", alice, Amount.of(5));
-        Hash asset = harness.callAll(alice, new Issue("USD", alice, Amount.of(1)), euros)
+        Hash asset = harness.call(alice, CallBatch.of(new Issue("USD", alice, Amount.of(1)), euros))
                 .of(euros);
         Transfer three = new Transfer(asset, harness.account("bob"), Amount.of(3), Bytes.EMPTY);
 
-        ContractRevert revert = catchThrowableOfType(ContractRevert.class, () -> harness.callAll(alice, three, three));
+        ContractRevert revert =
+                catchThrowableOfType(ContractRevert.class, () -> harness.call(alice, CallBatch.of(three, three)));
 
         assertThat(revert.call()).hasValue(1);
         assertThat(revert.reason()).containsInstanceOf(AmountBelowZero.class);

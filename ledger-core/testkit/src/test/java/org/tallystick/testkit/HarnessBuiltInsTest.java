@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.CallBatch;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.Call;
@@ -102,11 +103,12 @@ class HarnessBuiltInsTest {
     @Test
     void severalCallsSucceedOrRevertTogether() throws ContractRevert {
         harness.grant(alice, "clerk", "town");
-        assertThat(harness.callAll(alice, new Desk.Claim(bill()), new Desk.Assess(true))
+        assertThat(harness.call(alice, CallBatch.of(new Desk.Claim(bill()), new Desk.Assess(true)))
                         .get(1))
                 .isEqualTo("none");
 
-        ContractRevert revert = revertOf(() -> harness.callAll(alice, new Desk.Assess(true), new Desk.Assess(false)));
+        ContractRevert revert =
+                revertOf(() -> harness.call(alice, CallBatch.of(new Desk.Assess(true), new Desk.Assess(false))));
         assertThat(revert.reason()).contains(new Desk.Incomplete());
         assertThat(revert.call()).hasValue(1);
     }

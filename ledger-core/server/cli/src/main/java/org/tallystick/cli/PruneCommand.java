@@ -73,7 +73,9 @@ final class PruneCommand implements Remote {
             if (!operations.releaseConsumer(consumer)) {
                 throw Exit.USAGE.because("this node has no consumer " + consumer + "; use the name in its warning");
             }
-            return Reply.ok("The consumer " + consumer + " is released.").with("released", consumer);
+            return Reply.ok("The consumer " + consumer + " is released. If it waited at a gap, it may now skip that,"
+                            + " and keeps its later blocks; release it again if you have removed it.")
+                    .with("released", consumer);
         }
         requireConfirmation(node.settings());
         long grace = node.settings().retention().consumerGrace();

@@ -234,7 +234,7 @@ class ParityTest {
                 return Seen.result(harness.query(request.query()), List.of());
             }
             Optional<String> result = request.via() == Via.BATCH
-                    ? harness.callAll(alice, FIRST_OF_BATCH, call).of(call)
+                    ? harness.call(alice, CallBatch.of(FIRST_OF_BATCH, call)).of(call)
                     : harness.call(alice, call);
             return Seen.result(result, textsOf(harness.events()));
         } catch (ContractRevert e) {

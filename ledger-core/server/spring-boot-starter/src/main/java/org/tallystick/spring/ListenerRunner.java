@@ -265,6 +265,7 @@ final class ListenerRunner implements Runnable {
                 .orElseThrow(() -> new ListenerException(
                         ledger.chain().nextAvailable(height) == height
                                 ? "this node is still fetching block " + height
+                                        + "; if no peer has it, follow the finding CONSUMER_GAP"
                                 : "this node does not keep block " + height
                                         + "; delete its row in listener_positions to resume from block "
                                         + ledger.chain().firstRetained()

@@ -16,6 +16,7 @@ import org.example.approvals.Till;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.api.CallBatch;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Signed;
@@ -175,7 +176,7 @@ class LoneOfficerTest {
             if (call instanceof Run || random.nextBoolean()) {
                 town.harness.call(any(senders), call);
             } else {
-                town.harness.callAll(any(senders), call);
+                town.harness.call(any(senders), CallBatch.of(call));
             }
             endings.add(call.getClass().getSimpleName() + " succeeds");
         } catch (ContractRevert revert) {

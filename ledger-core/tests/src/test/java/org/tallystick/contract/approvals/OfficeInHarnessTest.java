@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.example.approvals.Till;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.CallBatch;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
@@ -37,7 +38,8 @@ class OfficeInHarnessTest {
         harness.grant(OFFICE.account(), "payer", "delft");
 
         assertThat(reasonOf(() -> harness.call(payer, new Till.Pay(1)))).isEqualTo(new NeedsApproval());
-        assertThat(reasonOf(() -> harness.callAll(payer, new Till.Pay(1)))).isEqualTo(new NeedsApproval());
+        assertThat(reasonOf(() -> harness.call(payer, CallBatch.of(new Till.Pay(1)))))
+                .isEqualTo(new NeedsApproval());
         assertThat(reasonOf(() -> harness.order(new Office("other", "delft"), new Till.Pay(1))))
                 .isInstanceOf(MissingRole.class);
         harness.decide(new Till.Pay(2));

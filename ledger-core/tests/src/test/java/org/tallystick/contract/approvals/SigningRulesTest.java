@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.example.approvals.Till;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.CallBatch;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.StatementRejected;
@@ -190,7 +191,7 @@ class SigningRulesTest {
     void aBatchCanContainASignedStatement() throws ContractRevert {
         Prepare prepare = new Prepare(harness.sign(town.anna, town.preparation(OFFICE, List.of(PAY), town.tomorrow())));
 
-        Hash id = harness.callAll(town.relay, new Till.Noise(1, Bytes.EMPTY), prepare)
+        Hash id = harness.call(town.relay, CallBatch.of(new Till.Noise(1, Bytes.EMPTY), prepare))
                 .of(prepare);
 
         assertThat(town.order(id).state()).isEqualTo(OrderState.PREPARED);

@@ -15,6 +15,7 @@ import java.util.Optional;
 import org.example.approvals.Till;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.CallBatch;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
@@ -217,7 +218,7 @@ class StepRulesTest {
         assertThat(reasonOf(() -> harness.decide(run))).isEqualTo(new NeedsOwnTransaction());
         assertThat(send(run, 1, 50_000, List.of(person("bytes"))))
                 .isEqualTo(StaffedOffice.APPROVALS.reverted(new NeedsOwnTransaction()));
-        assertThatIllegalArgumentException().isThrownBy(() -> harness.callAll(town.relay, run));
+        assertThatIllegalArgumentException().isThrownBy(() -> harness.call(town.relay, CallBatch.of(run)));
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.CallBatch;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Deposit;
 import org.tallystick.contract.Deposit.DataClass;
@@ -80,12 +81,14 @@ class RegistrationTest extends AttachmentRegisterFixture {
 
         assertCode("only-for-the-ledger", () -> harness.call(parent, direct));
         assertCode(
-                "only-for-the-ledger", () -> harness.callAll(parent, Desks.naming(other, KIND, NOTES.name()), direct));
+                "only-for-the-ledger",
+                () -> harness.call(parent, CallBatch.of(Desks.naming(other, KIND, NOTES.name()), direct)));
         assertCode("only-for-the-ledger", () -> decide(new Register(ofGovernors, KIND, NOTES.name())));
         assertCode("refused", () -> harness.call(parent, Desks.refused(own)));
         assertThat(harness.query(new AttachmentRecords.EntriesFrom(0))).isEmpty();
 
-        harness.callAll(parent, Desks.naming(own, KIND, NOTES.name()), Desks.naming(other, KIND, NOTES.name()));
+        harness.call(
+                parent, CallBatch.of(Desks.naming(own, KIND, NOTES.name()), Desks.naming(other, KIND, NOTES.name())));
         decide(Desks.naming(ofGovernors, KIND, NOTES.name()));
         assertThat(harness.query(new AttachmentRecords.EntriesFrom(0))).hasSize(3);
     }

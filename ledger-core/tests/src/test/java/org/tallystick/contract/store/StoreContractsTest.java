@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.CallBatch;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
@@ -63,11 +64,11 @@ class StoreContractsTest {
     @Test
     void theListOfWritersIsBounded() throws ContractRevert {
         for (int i = 0; i < WriteAccess.MAX_WRITERS; i += 16) {
-            harness.callAll(
+            harness.call(
                     alice,
-                    IntStream.range(i, i + 16)
+                    CallBatch.of(IntStream.range(i, i + 16)
                             .mapToObj(n -> new SetWriter("l", new AccountId(ContractTestHarness.hashOf(n)), true))
-                            .toArray(Call<?>[]::new));
+                            .toArray(Call<?>[]::new)));
         }
         assertReverts(alice, new SetWriter("l", bob, true), new TooManyWriters("l", WriteAccess.MAX_WRITERS));
 
@@ -161,7 +162,7 @@ class StoreContractsTest {
         IntStream.range(10, 50).forEach(i -> keys.add("b/" + i));
         keys.addAll(List.of("b0", "bé", "b😀", "c"));
         for (String key : keys) {
-            harness.callAll(alice, new Put("s", key, "v"), new Put("s2", key, "v"), new Put("r", key, "v"));
+            harness.call(alice, CallBatch.of(new Put("s", key, "v"), new Put("s2", key, "v"), new Put("r", key, "v")));
         }
 
         for (String prefix : List.of("", "b", "b/", "b/2", "bé", "c", "d")) {

@@ -381,6 +381,22 @@ class SnapshotGapTest {
     }
 
     @Test
+    void aReleaseDoesNotCoverALaterGapOfAConsumerThatHasNotMoved() throws MalformedException {
+        executeUpTo(10);
+        chain.consumers().register("export", 11);
+        skipTo(20);
+        chain.consumers().release("export", chain.prunedAndGaps(gap -> true));
+        backfill(11, 20);
+        executeUpTo(25);
+        skipTo(30);
+
+        StoreRepairer repairer = repairerAmongPeersWithoutBlocks();
+
+        assertThat(repairer.nextAvailable(26)).isEqualTo(26);
+        assertThat(consumerGaps(repairer)).containsExactly(Findings.consumerGap("export", 5));
+    }
+
+    @Test
     void aGapHoldsAConsumerOnlyUntilItExpiresBeyondTheGrace() throws MalformedException {
         executeUpTo(10);
         chain.consumers().register("export", 11);

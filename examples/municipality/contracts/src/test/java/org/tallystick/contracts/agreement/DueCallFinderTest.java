@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.CallBatch;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contracts.agreement.InvoiceRecords.IssueInvoice;
 import org.tallystick.contracts.agreement.TermsRecords.PartyOf;
@@ -115,8 +116,9 @@ class DueCallFinderTest extends WorkFixture {
         begin(draft -> draft.supplier = outside);
         WorkEntry entry = hours("Anna");
         List<Hash> works = List.of(entry.id());
-        harness.callAll(
-                client.clerk, preparing(outsideKey, entry), new AcknowledgeWork(works), new AnnounceSilence(works));
+        harness.call(
+                client.clerk,
+                CallBatch.of(preparing(outsideKey, entry), new AcknowledgeWork(works), new AnnounceSilence(works)));
         client.send(new SuspendSupplier(outside));
         stopFor(Duration.ofDays(3));
         goTo("2027-04-01");

@@ -14,6 +14,7 @@ import org.tallystick.anchor.contract.Anchors.Cut;
 import org.tallystick.anchor.contract.Anchors.Publish;
 import org.tallystick.anchor.contract.Anchors.Renew;
 import org.tallystick.anchor.contract.Anchors.Stamp;
+import org.tallystick.api.CallBatch;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.access.AccessContract;
@@ -101,7 +102,8 @@ class AnchorRulesTest {
 
     @Test
     void aBlockHasOneAnchor() {
-        assertThatThrownBy(() -> harness.callAll(delft, new Cut(), new Cut())).hasMessageContaining("AlreadyCut");
+        assertThatThrownBy(() -> harness.call(delft, CallBatch.of(new Cut(), new Cut())))
+                .hasMessageContaining("AlreadyCut");
     }
 
     @Test

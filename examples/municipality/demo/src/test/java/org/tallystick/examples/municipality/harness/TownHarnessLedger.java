@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.api.CallBatch;
 import org.tallystick.api.Projection.Row;
 import org.tallystick.api.RevertedException;
 import org.tallystick.codec.MalformedException;
@@ -140,7 +141,7 @@ public final class TownHarnessLedger implements HarnessTables.Origin {
     }
 
     BatchContract.Results sendAll(AccountId sender, List<? extends Call<?>> calls) {
-        return logged(sender, () -> harness.callAll(sender, calls.toArray(Call<?>[]::new)));
+        return logged(sender, () -> harness.call(sender, CallBatch.of(calls.toArray(Call<?>[]::new))));
     }
 
     /** Has the governors make some calls. */
