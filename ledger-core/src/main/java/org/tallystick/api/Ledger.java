@@ -35,7 +35,7 @@ public interface Ledger extends LedgerClient {
 
     /**
      * Like {@link #submitForOutcome}, for an untrusted transaction that may be forged or replayed. Until its signatures are verified, it
-     * waits in the client's queue and uses none of the claimed sender's capacity. A rejection raises a health warning only if
+     * waits in the client's queue and uses none of the claimed sender's capacity. A rejection raises a health finding only if
      * the payer is this node's organisation.
      *
      * @param client identifies the delivering party, for example by address. Clients are served round-robin, so a party must

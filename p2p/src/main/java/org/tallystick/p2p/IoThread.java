@@ -240,7 +240,7 @@ final class IoThread {
         return CompletableFuture.runAsync(() -> {}, completion -> schedule(delay, completion));
     }
 
-    /** Starts a timer. Its failure is a permanent health warning, so use {@link #backgroundTask} for a loop that recovers. */
+    /** Starts a timer. Its failure is a permanent health finding, so use {@link #backgroundTask} for a loop that recovers. */
     Future<?> schedule(Duration delay, Runnable task) {
         Runnable reported = () -> {
             try {

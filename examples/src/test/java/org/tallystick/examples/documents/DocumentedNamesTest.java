@@ -58,11 +58,11 @@ class DocumentedNamesTest {
             "account", List.of("AccountClient"),
             "cluster", List.of("LocalCluster", "SimCluster"),
             "harness", List.of("ContractTestHarness"),
-            "context", List.of("CallContext", "QueryContext"),
+            "context", List.of("CallContext", "QueryContext", "EngineContext"),
             "operations", List.of("LedgerOperations"),
             "governance", List.of("LedgerGovernance"),
             "chain", List.of("LedgerChain"),
-            "state", List.of("LedgerState"),
+            "state", List.of("LedgerState", "StateReader"),
             "health", List.of("Health"));
 
     /** Names that belong to other software, or that a page makes up as an example. */

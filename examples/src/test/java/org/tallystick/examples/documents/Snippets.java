@@ -162,8 +162,10 @@ abstract class Snippets {
 
     LedgerBuilder watch(LedgerBuilder builder) {
         return builder.onHealthChange(health -> {
-            if (!health.isLive() || health.has(Health.Cause.FORKED)) {
-                alarm(health.describe());
+            for (Health.Finding finding : health.findings()) {
+                if (finding.needsAttention()) {
+                    alarm(finding.cause() + ": " + finding.text() + " " + finding.remedy());
+                }
             }
         });
     }

@@ -302,7 +302,7 @@ public final class LedgerBuilder {
      * executes timelocked proposals. It needs no contract classes. The account pays for the calls, but is not their sender.
      *
      * @param account supplies the signing account, as in {@code ledger -> ledger.account(key)}; invoked when the first call is
-     *     due, and may block. An exception becomes a health warning.
+     *     due, and may block. An exception becomes a health finding.
      */
     public LedgerBuilder keeper(Function<Ledger, AccountClient> account) {
         keeperAccount = Optional.of(account);

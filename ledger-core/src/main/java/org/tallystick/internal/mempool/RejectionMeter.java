@@ -33,7 +33,7 @@ public final class RejectionMeter {
         counts.merge(reason, 1L, Long::sum);
     }
 
-    /** Raises a health warning if the reason is a lack of capacity. */
+    /** Raises a health finding if the reason is a lack of capacity. */
     synchronized void warn(Reason reason, Payer payer) {
         switch (reason) {
             case BUSY, POOL_FULL, SENDER_LIMIT -> track(overloaded, payer);

@@ -12,7 +12,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Receipt;
 
-/** Registers the futures of local submissions, and accounts for the rejected ones in metrics and health warnings. Thread-safe. */
+/** Registers the futures of local submissions, and accounts for the rejected ones in metrics and health findings. Thread-safe. */
 public record SubmissionTracker(
         NodeId self,
         PayerResolver payers,
@@ -31,7 +31,7 @@ public record SubmissionTracker(
         return CompletableFuture.completedFuture(new SubmitResult.Rejected(rejection));
     }
 
-    /** Like {@link #rejected} for lack of capacity. A client's flood raises no health warning, since its payer is unproven. */
+    /** Like {@link #rejected} for lack of capacity. A client's flood raises no health finding, since its payer is unproven. */
     CompletableFuture<SubmitResult> busy(Submission submission, String message) {
         if (!submission.isRelayed()) {
             rejections.warn(Reason.BUSY, submission.payer());
@@ -53,7 +53,7 @@ public record SubmissionTracker(
         }
     }
 
-    /** Raises a health warning if the reason is a lack of capacity, and the payer is this node's concern. */
+    /** Raises a health finding if the reason is a lack of capacity, and the payer is this node's concern. */
     void warn(Submission submission, Reason reason) {
         if (!submission.isRelayed() || isOwn(submission.payer())) {
             rejections.warn(reason, submission.payer());
@@ -69,7 +69,7 @@ public record SubmissionTracker(
     }
 
     /**
-     * Returns whether a payer is this node's organisation. Relayed transactions raise health warnings only in that case;
+     * Returns whether a payer is this node's organisation. Relayed transactions raise health findings only in that case;
      * otherwise any member could cause a permanent warning on all other nodes by exceeding its fair share.
      */
     boolean isOwn(Payer payer) {

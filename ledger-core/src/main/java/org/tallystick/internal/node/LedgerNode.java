@@ -7,10 +7,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.AppendOnlyLog;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.Health;
 import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.KeyHistory;
+import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerChain;
 import org.tallystick.api.LedgerClosedException;
@@ -182,6 +184,22 @@ final class LedgerNode implements Ledger {
     @Override
     public <S extends LedgerService> Optional<S> service(Class<S> type) {
         return supervisor.service(type);
+    }
+
+    @Override
+    public AppendOnlyLog log(String name) {
+        AppendOnlyLog log = Ledger.super.log(name);
+        return defaultWriter().map(log::as).orElse(log);
+    }
+
+    @Override
+    public KeyValueStore keyValueStore(String name) {
+        KeyValueStore store = Ledger.super.keyValueStore(name);
+        return defaultWriter().map(store::as).orElse(store);
+    }
+
+    private Optional<AccountClient> defaultWriter() {
+        return service(DefaultWriter.class).map(writer -> writer.account(this));
     }
 
     @Override

@@ -40,7 +40,7 @@ public final class PollingKeeper implements AutoCloseable {
     private final Map<Call<?>, Long> roundsDue = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
-    /** The timers and callback threads of a node, and the collector of its health warnings. */
+    /** The timers and callback threads of a node, and the collector of its health findings. */
     public record Environment(NodeRuntime runtime, Executor callbacks, TaskWarnings warnings) {}
 
     private PollingKeeper(

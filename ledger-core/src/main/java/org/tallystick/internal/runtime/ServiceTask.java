@@ -32,7 +32,7 @@ public abstract class ServiceTask {
     /** Runs one step if there is work, and returns whether it did. */
     protected abstract boolean step() throws IOException, InterruptedException;
 
-    /** Returns the health warning for a failed step. */
+    /** Returns the health finding for a failed step. */
     protected abstract String describe(String problem);
 
     /** Runs a step unless backing off after a failure; returns whether it made progress. */

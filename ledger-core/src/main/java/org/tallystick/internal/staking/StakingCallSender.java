@@ -50,7 +50,7 @@ public record StakingCallSender(
                 .orElseGet(() -> CompletableFuture.completedFuture(Bytes.EMPTY));
     }
 
-    /** Updates the health warnings, and returns the due call. */
+    /** Updates the health findings, and returns the due call. */
     private Optional<Unsigned> review() {
         try (ChainView view = chain.view()) {
             long now = clock.now();

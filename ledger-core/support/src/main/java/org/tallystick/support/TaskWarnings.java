@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.support.internal.Throwables;
 
 /**
- * Collects the health warnings of a component's background work: those of its {@link BackgroundTask}s, and one for exceptions
+ * Collects the health findings of a component's background work: those of its {@link BackgroundTask}s, and one for exceptions
  * that escaped any other task. Thread-safe.
  */
 @Experimental

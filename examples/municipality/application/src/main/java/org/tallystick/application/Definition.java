@@ -104,7 +104,7 @@ public interface Definition extends Operations {
     void every(Duration delay, Consumer<Clerk> task);
 
     /**
-     * Adds a source of health warnings, in English and each with its remedy. Called frequently from any thread; must not
+     * Adds a source of health findings, in English and each with its remedy. Called frequently from any thread; must not
      * block. An exception is reported as a warning in place of this source's result.
      */
     void warnings(Supplier<List<String>> source);

@@ -24,7 +24,7 @@ import org.tallystick.support.Experimental;
  * <li>It is untrusted and needs no role: the target verifies everything. Several relays may forward the same events.
  * <li>It stores no files. Its position is a bookmark on the target, from which it resumes after a crash, migration or restore.
  * <li>Delivery is unordered. An event that reverts is parked and retried with exponential backoff, up to an hour. Beyond 256
- *     parked events, the oldest is dropped with a health warning.
+ *     parked events, the oldest is dropped with a health finding.
  * <li>On a shared host it occupies a thread only while working.
  * </ul>
  *

@@ -8,7 +8,7 @@ import org.tallystick.api.Metrics.Series;
 import org.tallystick.model.SafeText;
 import org.tallystick.support.ThrottledLogger;
 
-/** A relay's health warnings and metrics. Thread-safe. */
+/** A relay's health findings and metrics. Thread-safe. */
 final class RelayStatus {
     private static final ThrottledLogger LOG = ThrottledLogger.of(RelayStatus.class);
 

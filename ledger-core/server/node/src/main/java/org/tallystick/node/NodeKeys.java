@@ -176,7 +176,7 @@ final class NodeKeys {
         return settings.secret(Setting.PASSPHRASE_FILE);
     }
 
-    /** Returns a service that reports HSM and Vault failures as health warnings. The devices and the node outlive the service. */
+    /** Returns a service that reports HSM and Vault failures as health findings. The devices and the node outlive the service. */
     LedgerService warnings() {
         return new LedgerService() {
             @Override

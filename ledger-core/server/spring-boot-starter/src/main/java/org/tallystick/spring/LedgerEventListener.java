@@ -27,7 +27,7 @@ public @interface LedgerEventListener {
     /**
      * The name of a parameterless method of the same bean that deletes everything this listener has written. If a restore or
      * recovery loses events that were already handled, it is called in the transaction that resets the position, and all events
-     * are replayed. Without it, or on a pruned node, the listener waits and raises a health warning.
+     * are replayed. Without it, or on a pruned node, the listener waits and raises a health finding.
      */
     String reset() default "";
 }

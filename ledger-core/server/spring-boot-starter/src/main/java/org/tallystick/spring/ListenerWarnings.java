@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
 
-/** Reports blocked listeners as node health warnings. Thread-safe. */
+/** Reports blocked listeners as node health findings. Thread-safe. */
 final class ListenerWarnings implements LedgerService {
     /** Longer than a pool's connection timeout, which produces a more specific error. */
     private static final Duration SLOW_STEP_THRESHOLD = Duration.ofMinutes(1);

@@ -87,7 +87,7 @@ final class DossierIndex {
         return lag;
     }
 
-    /** Returns health warnings. The affected versions are not disclosed to callers. */
+    /** Returns health findings. The affected versions are not disclosed to callers. */
     List<String> warnings() {
         Stream<String> waiting = unavailable.values().stream()
                 .map(

@@ -127,7 +127,7 @@ final class MailDispatcher {
         return message;
     }
 
-    /** Returns the health warnings. Thread-safe. */
+    /** Returns the health findings. Thread-safe. */
     List<String> warnings() {
         return Stream.of(
                         failure.map(cause -> "E-mail cannot be sent (" + cause + "), and stays in the outbox. Check the"

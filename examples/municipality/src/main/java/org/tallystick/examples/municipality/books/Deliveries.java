@@ -27,7 +27,7 @@ import org.tallystick.examples.municipality.books.LinkBackoff.Streak;
 final class Deliveries {
     private static final int PAGE = 100;
 
-    /** A single failure does not warrant a health warning. */
+    /** A single failure does not warrant a health finding. */
     private static final int WARN_AFTER_FAILURES = 3;
 
     private final OwnBooks books;

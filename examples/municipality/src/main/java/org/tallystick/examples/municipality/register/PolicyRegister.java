@@ -70,7 +70,7 @@ public final class PolicyRegister {
 
     /**
      * Returns the {@linkplain #addressKey addresses} of the given policy numbers. An unknown policy has no entry. An unreadable
-     * export rejects the operation with {@code NoPolicyRecords}, and is a health warning until a query succeeds.
+     * export rejects the operation with {@code NoPolicyRecords}, and is a health finding until a query succeeds.
      */
     public Map<String, Set<String>> addressesOf(Set<String> policies) {
         Map<String, Set<String>> found = new HashMap<>();
@@ -89,7 +89,7 @@ public final class PolicyRegister {
         return found;
     }
 
-    /** Returns a health warning if the latest query has failed. Does not block. */
+    /** Returns a health finding if the latest query has failed. Does not block. */
     public List<String> warnings() {
         return lastFailure.stream()
                 .map(cause -> "bills for care wait, since the policy records cannot be read (" + cause

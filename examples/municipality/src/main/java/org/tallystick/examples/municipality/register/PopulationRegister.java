@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Client of the BRP API Personen. It stores and caches nothing. Thread-safe; queries block.
  *
  * <p>An empty result means that the register has no such person. Any failure rejects the operation with
- * {@code RegisterUnavailable}, which the user can retry, and is a health warning until a query succeeds. Without the settings,
+ * {@code RegisterUnavailable}, which the user can retry, and is a health finding until a query succeeds. Without the settings,
  * the rejection is {@code RegisterNotConnected}.
  */
 public final class PopulationRegister {
@@ -126,7 +126,7 @@ public final class PopulationRegister {
                 .filter(person -> person.status() == RecordStatus.CURRENT);
     }
 
-    /** Returns a health warning if the latest query has failed. Does not block. */
+    /** Returns a health finding if the latest query has failed. Does not block. */
     public List<String> warnings() {
         return lastFailure.stream()
                 .map(cause -> "the latest query of the population register failed: " + cause

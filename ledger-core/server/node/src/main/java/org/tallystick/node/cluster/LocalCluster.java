@@ -15,17 +15,18 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.tallystick.api.AccountClient;
 import org.tallystick.api.ContractRefs;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
-import org.tallystick.api.LedgerService;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.consensus.registry.EngineRegistry;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.internal.node.DefaultWriter;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Validator;
@@ -202,7 +203,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Returns a node running in this JVM.
+     * Returns a node running in this JVM. Its logs and key-value stores write with the node's account.
      *
      * @throws IllegalStateException if it is stopped or spawned
      */
@@ -286,7 +287,7 @@ public final class LocalCluster implements AutoCloseable {
     public LedgerBuilder builder(int index) {
         NodeSettings settings = settings(index);
         try {
-            LedgerBuilder builder = settings.builder(contracts).service(new SettingsCloser(settings));
+            LedgerBuilder builder = settings.builder(contracts).service(new SettingsService(settings));
             engine.ifPresent(builder::engine);
             return settings.addServices(builder, Optional.empty());
         } catch (RuntimeException e) {
@@ -303,8 +304,13 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** Added before the extensions' services, so that it closes after them. */
-    private record SettingsCloser(NodeSettings settings) implements LedgerService {
+    /** Supplies the node's account, and closes the settings. Added before the extensions' services, so that it closes after them. */
+    private record SettingsService(NodeSettings settings) implements DefaultWriter {
+        @Override
+        public AccountClient account(Ledger ledger) {
+            return settings.client(ledger);
+        }
+
         @Override
         public void start(Ledger ledger) {}
 

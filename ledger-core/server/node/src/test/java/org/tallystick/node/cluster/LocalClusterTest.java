@@ -129,9 +129,9 @@ class LocalClusterTest {
             Ledger ledger = cluster.node(0);
             AccountClient alice = ledger.account(cluster.accountKey("alice"));
 
-            AppendOnlyLog log = ledger.log("orders").as(alice);
+            AppendOnlyLog log = ledger.log("orders");
             long index = log.append("3 lamps").join();
-            KeyValueStore prices = ledger.keyValueStore("prices").as(alice);
+            KeyValueStore prices = ledger.keyValueStore("prices");
             prices.put("lamp", "120").join();
             alice.call(new TokenContract.Issue("EUR", alice.id(), Amount.of(5))).join();
 

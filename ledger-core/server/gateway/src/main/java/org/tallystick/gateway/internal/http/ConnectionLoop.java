@@ -130,7 +130,7 @@ final class ConnectionLoop {
         }
     }
 
-    /** Returns a health warning while the checks of the deadlines fail. */
+    /** Returns a health finding while the checks of the deadlines fail. */
     Optional<String> warning() {
         return ticker.warning();
     }

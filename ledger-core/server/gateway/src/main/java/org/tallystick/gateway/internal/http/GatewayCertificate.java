@@ -59,7 +59,7 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
     private static final Duration MAX_WARNING_PERIOD = Duration.ofDays(14);
     /** Renewal jobs run when about a third of the lifetime is left, so warn only during the last fifth. */
     private static final int WARNING_DIVISOR = 5;
-    /** The number of failed checks tolerated before a health warning, since a renewal may be in progress. */
+    /** The number of failed checks tolerated before a health finding, since a renewal may be in progress. */
     private static final int TOLERATED_FAILURES = 5;
 
     private final Path file;
@@ -260,11 +260,11 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
                         expiry().getEpochSecond()),
                 Metrics.Series.of(
                         "tallystick_gateway_certificate_warnings",
-                        "Number of health warnings about the gateway's certificate",
+                        "Number of health findings about the gateway's certificate",
                         warnings().size()));
     }
 
-    /** Returns health warnings. These are public, so they do not include file names. */
+    /** Returns health findings. These are public, so they do not include file names. */
     public List<String> warnings() {
         LoadedKeyStore used = current;
         Instant now = clock.instant();

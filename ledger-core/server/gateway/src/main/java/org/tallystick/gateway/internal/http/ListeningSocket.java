@@ -65,7 +65,7 @@ final class ListeningSocket {
         loops.forEach(loop -> loop.abortRequestsAt(site));
     }
 
-    /** Returns the health warnings of the I/O threads. */
+    /** Returns the health findings of the I/O threads. */
     List<String> warnings() {
         return loops.stream()
                 .flatMap(loop -> loop.warning().stream())

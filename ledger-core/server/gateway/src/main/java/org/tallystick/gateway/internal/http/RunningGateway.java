@@ -12,7 +12,7 @@ public interface RunningGateway {
     /** Returns that URL, with the instance id on a local port. */
     URI audience();
 
-    /** Returns its health warnings. */
+    /** Returns its health findings. */
     List<String> warnings();
 
     /** Returns its metrics. */

@@ -13,7 +13,7 @@ import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
  * with the highest usage loses its oldest lease. Not thread-safe; guarded by {@link GatewayCapacity}.
  */
 final class GatewayResourcePool {
-    /** How long the health warning lasts after the pool was full. */
+    /** How long the health finding lasts after the pool was full. */
     private static final Duration WARNING_PERIOD = Duration.ofMinutes(1);
 
     private final String resource;
@@ -80,7 +80,7 @@ final class GatewayResourcePool {
         return evictedByTier.getOrDefault(tier, 0L);
     }
 
-    /** Returns a health warning if the pool was full in the last minute. */
+    /** Returns a health finding if the pool was full in the last minute. */
     Optional<String> warning() {
         if (lastFullAtNanos.isEmpty() || nanoTime.getAsLong() - lastFullAtNanos.get() >= WARNING_PERIOD.toNanos()) {
             return Optional.empty();
