@@ -50,7 +50,7 @@ public final class ContractRevert extends Exception {
 
     /** Reverts the call with a message and the code {@code REVERTED}; see {@link #ContractRevert(String, String)}. */
     public ContractRevert(String message) {
-        this(DEFAULT_CODE, message);
+        this(DEFAULT_CODE, RevertText.encode(String.valueOf(message)));
     }
 
     /**

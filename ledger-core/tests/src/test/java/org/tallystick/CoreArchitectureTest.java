@@ -154,6 +154,8 @@ class CoreArchitectureTest extends ArchitectureContract {
         check(noClasses()
                 .should()
                 .callConstructor(ContractRevert.class, String.class, String.class)
+                .orShould()
+                .callConstructor(ContractRevert.class, String.class)
                 .because("rewording the message would fork a ledger; use a reason record, or LibraryReverts"));
     }
 

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
+import org.tallystick.api.QueryClient;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
@@ -255,7 +256,9 @@ public final class GatewayCases {
                 assertThat(future).isDone();
             }
             Class<?> returned = method.getReturnType();
-            return returned.isInterface() && returned.getSimpleName().startsWith("Ledger")
+            return returned == QueryClient.class
+                            || (returned.isInterface()
+                                    && returned.getSimpleName().startsWith("Ledger"))
                     ? awaiting(returned, result, runtime)
                     : result;
         };

@@ -141,15 +141,9 @@ async function checkBeforeSending(connection, { body, signatures, sponsorSignatu
     await connection.orUnreachable(readJson(response));
   } catch (error) {
     if (!isTransient(/** @type {LedgerError} */ (error))) {
-      throw asRejection(/** @type {LedgerError} */ (error));
+      throw Object.assign(/** @type {LedgerError} */ (error), { outcome: 'rejected' });
     }
   }
-}
-
-/** @param {LedgerError} error the gateway's reason for not accepting a transaction */
-function asRejection(error) {
-  error.outcome = 'rejected';
-  return error;
 }
 
 /**
@@ -205,7 +199,7 @@ export async function submitUntilFinal(connection, transaction, { isNew }) {
       const isFinal = Boolean(problem.id);
       const isRejection = !isTransient(problem);
       if (isFinal || (isRejection && isFirstAttempt)) {
-        throw isFinal ? problem : asRejection(problem);
+        throw isFinal ? problem : Object.assign(problem, { outcome: 'rejected' });
       }
       if (isRejection) {
         rejection = problem;

@@ -15,7 +15,7 @@ export function operatorText(text) {
 /** @param {Finding[]} findings */
 function forOperator(findings) {
   return findings.map(({ text, remedy }, index) =>
-    el('p', index === 0 && el('small', t('health.forOperator')), operatorText(`${text} ${remedy}`.trim())),
+    el('p', index === 0 && el('small', t('health.forOperator')), operatorText(`${text} ${remedy}`)),
   );
 }
 

@@ -107,7 +107,7 @@ function confirmationLine(confirmation) {
  * @param {HTMLElement} result
  */
 function cancellationButton(order, result) {
-  return actionButton(t('erasure.cancelErasure'), result, async () => {
+  return actionButton(t('erasure.cancel'), result, async () => {
     try {
       return await send('attachments', 'CancelErasure', { order: order.number });
     } finally {
