@@ -100,7 +100,7 @@ class ModulePathIT {
                         long entry = ledger.account(PrivateKey.generate(new SecureRandom()))
                                 .call(new Guestbook.Write("Hello"))
                                 .get()
-                                .resultOrThrow();
+                                .value();
                         System.out.println("Entry " + entry + " was written in " + Ledger.class.getModule());
                         URI page = gateway.uri().resolve("/");
                         System.out.println(new String(page.toURL().openStream().readAllBytes()));
