@@ -15,10 +15,8 @@ import { readKnowledge } from '../../main/resources/org/tallystick/examples/muni
  * @property {Record<string, string>} [values]
  */
 
-export const LEDGER_CORE = new URL('../../../../../ledger-core/', import.meta.url);
-
 const recorded = JSON.parse(
-  readFileSync(new URL('extensions/certificates/src/test/resources/cases.json', LEDGER_CORE), 'utf8'),
+  readFileSync(new URL('../../../certificates/src/test/resources/cases.json', import.meta.url), 'utf8'),
 );
 
 /** @type {RecordedCase[]} */

@@ -1,4 +1,4 @@
-import { GENESIS, KNOWLEDGE, LEDGER_CORE, NEWER_FILE, OLDER_FILE } from './check-fixtures.mjs';
+import { GENESIS, KNOWLEDGE, NEWER_FILE, OLDER_FILE } from './check-fixtures.mjs';
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
@@ -39,7 +39,7 @@ function newBrowser({ isFull = false, genesis = GENESIS } = {}) {
 
 test('the schema that the checker brings along is that of the contract', () => {
   const text = readFileSync(
-    new URL('extensions/certificates/src/test/resources/schemas/certificates-1.json', LEDGER_CORE),
+    new URL('../../../certificates/src/test/resources/schemas/certificates-1.json', import.meta.url),
     'utf8',
   );
   const { tables, types } = JSON.parse(text, (name, value) => (/^(published|listed)$/.test(name) ? undefined : value));

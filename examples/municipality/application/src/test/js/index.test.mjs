@@ -3,7 +3,10 @@ import { readFileSync } from 'node:fs';
 import test from 'node:test';
 
 const PAGES = new URL('../../main/resources/org/tallystick/application/pages/', import.meta.url);
-const GATEWAY = new URL('../../../../gateway/src/main/resources/org/tallystick/gateway/', import.meta.url);
+const GATEWAY = new URL(
+  '../../../../../../ledger-core/server/gateway/src/main/resources/org/tallystick/gateway/',
+  import.meta.url,
+);
 const INDEX = new URL('https://ledger.example/app/');
 const STATIC_IMPORT = /^(?:import |(?:import|export) [^;']*from )'(.*?)';/gm;
 
