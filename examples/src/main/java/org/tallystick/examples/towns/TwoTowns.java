@@ -163,7 +163,7 @@ public final class TwoTowns {
     /** Makes a call that must revert. */
     private void attempt(String what, AccountClient account, Call<?> call) throws Exception {
         try {
-            call(account, call);
+            account.callForOutcome(call).get().orThrow();
         } catch (RevertedException e) {
             out.accept(what + " reverts with " + e.code() + ": " + e.getMessage());
             return;
