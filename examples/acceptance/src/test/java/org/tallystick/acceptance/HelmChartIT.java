@@ -51,9 +51,9 @@ class HelmChartIT {
         Path home = directory.resolve("assen");
         tallystick("-d " + home + " init assen");
         Path genesis = directory.resolve("genesis.json");
-        JsonNode found = new ObjectMapper()
-                .readTree(tallystick("-d " + home + " found towns " + home + "/card.json --json --out " + genesis));
-        tallystick("-d " + home + " join " + genesis + " " + found.get("id").asText());
+        JsonNode created = new ObjectMapper()
+                .readTree(tallystick("-d " + home + " create --closed towns " + home + "/card.json --json --out " + genesis));
+        tallystick("-d " + home + " join " + genesis + " " + created.get("id").asText());
         cluster.shell(home, DeployGuide.newCertificate("DNS:ledger.assen.example"));
         return home;
     }

@@ -75,7 +75,7 @@ class TrueReceiptsIT extends CustodianClusterFixture {
         assertThat(rejection.kind()).isEqualTo(StorageException.Kind.LOST);
         assertThat(home(ARCHIVE).resolve("vault")).hasBinaryContent(vault);
 
-        unmount(ARCHIVE, "vault", "store");
+        unmount(ARCHIVE, "vault", "store", "store.witness"); // only the chain now shows that it held attachments
         long order = erase(second);
         open(ARCHIVE);
         awaitHealth(ARCHIVE, "declare-loss=");
