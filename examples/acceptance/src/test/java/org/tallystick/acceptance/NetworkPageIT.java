@@ -83,6 +83,7 @@ class NetworkPageIT extends InBrowser {
             inspect(page, "network-overview-stopped");
             go(page, "nodes");
             see(page, "delft: Unreachable");
+            see(page, "Network: Validators offline");
             see(page, "All except delft");
             String remedy = node.health().findings().stream()
                     .filter(finding -> finding.peer().isPresent())

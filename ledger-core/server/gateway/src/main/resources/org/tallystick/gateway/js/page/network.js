@@ -182,8 +182,9 @@ export async function networkFigure() {
  * @param {Network} network
  * @param {Finding} finding
  */
-function subjectOf(network, { peer }) {
-  return peer ? validatorName(network, peer) : t('nodes.thisNode');
+function subjectOf(network, { peer, cause }) {
+  const isOwn = cause === 'NOTICE' || !LEDGER_CAUSES.includes(cause);
+  return peer ? validatorName(network, peer) : t(isOwn ? 'nodes.thisNode' : 'network.title');
 }
 
 /**
