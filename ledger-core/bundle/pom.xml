@@ -111,7 +111,8 @@
                 <placeholder as="processor" />
                 <placeholder as="cli" />
                 <!-- A published pom names no test dependency, and no module that is not published. -->
-                <property name="unpublished" value="tallystick-(fixtures|research-engines|simulations|benchmarks|municipality)" />
+                <property name="unpublished"
+                          value="tallystick-(fixtures|research-engines|simulations|benchmarks|municipality|application|certificates|contracts|office-files)" />
                 <replaceregexp encoding="UTF-8" flags="gs" replace=""
                                match="\s*&lt;dependency>(?=((?!&lt;/dependency>).)*?(>test&lt;|>test-jar&lt;|>${unpublished})).*?&lt;/dependency>">
                   <fileset dir="target/all" includes="**/*.pom" />

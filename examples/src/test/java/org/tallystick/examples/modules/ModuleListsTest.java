@@ -51,6 +51,16 @@ class ModuleListsTest {
         assertThat(bundle.find("<collect (.*) />")).containsExactlyInAnyOrderElementsOf(expected);
     }
 
+    @Test
+    void theBundleRemovesExactlyTheUnpublishedModulesFromTheParentPom() throws IOException {
+        String removed = bundle.find("name=\"unpublished\"\\s+value=\"(.*)\"").get(0) + ".*";
+        List<String> published = artifactIds(libraries);
+
+        assertThat(MavenModule.at(".").find(DEPENDENCY))
+                .isNotEmpty()
+                .allMatch(artifactId -> artifactId.matches(removed) != published.contains(artifactId));
+    }
+
     /** Modules build in parallel, so only a dependency makes the bundle wait for a jar. */
     @Test
     void theBundleIsBuiltAfterEveryPublishedLibrary() {
