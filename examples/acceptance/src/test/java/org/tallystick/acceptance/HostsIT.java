@@ -181,7 +181,7 @@ class HostsIT {
     private void checkCli() {
         assertThat(cli("call poll Vote choice=pool")).startsWith("0 ").contains("4");
         assertThat(cli("propose delay 1s")).startsWith("0 ");
-        assertThat(cli("anchors")).startsWith("2 ").contains("tallystick-anchor");
+        assertThat(cli("anchor status")).startsWith("2 ").contains("tallystick-anchor");
     }
 
     /** Returns the exit code, followed by the output. */
