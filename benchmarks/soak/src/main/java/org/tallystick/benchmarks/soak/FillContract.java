@@ -16,8 +16,8 @@ final class FillContract implements Contract<FillContract.Numbers> {
     static final ContractId ID = new ContractId("fill");
     private static final int VERSION = 1;
 
-    /** The maximum accounts per call, given the resource limit. */
-    static final int MAX_SIZE = 30_000;
+    /** The accounts per call; they fit within the default resource limit. */
+    static final int MAX_SIZE = 5_000;
 
     /** The range of account numbers that one call covers. */
     record Numbers(int from, int count) {}
