@@ -11,6 +11,7 @@ import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.RecoveryBlock;
 import org.tallystick.internal.chain.Snapshot;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.execution.KeyWrite;
 import org.tallystick.internal.health.Findings;
 import org.tallystick.internal.lifecycle.LedgerThread;
 import org.tallystick.internal.sync.BlockImporter;
@@ -23,8 +24,17 @@ import org.tallystick.spi.consensus.ProposedBlock;
 /**
  * Executes certified blocks in order and finalizes the last one. Pipelined: while one range is written, the next is executed if
  * it has arrived.
+ *
+ * <p>Small blocks can change a lot of state, which stays in memory until it is written. A part with large results is therefore
+ * written in several steps, each up to a certificate.
  */
 public final class CertifiedBlockImporter implements BlockImporter {
+    /** The estimated size of results from which the next certificate is used. */
+    private static final long STEP_BYTES = 16 << 20;
+
+    /** The estimated heap for one change without its value: map entries, trie nodes and rows. */
+    private static final int CHANGE_OVERHEAD = 1 << 10;
+
     private final FinalChain chain;
     private final Consumer<Finding> onFork;
     private final BlockProcessor processor;
@@ -34,6 +44,8 @@ public final class CertifiedBlockImporter implements BlockImporter {
     private final Queue<Part> waiting = new ArrayDeque<>(); // confined to the ledger thread
     private boolean executing; // on the ledger thread; true while a part is executing or waiting to be written
     private Hash beingWritten = Hash.ZERO; // confined to the ledger thread
+    private long unwrittenBytes; // on the ledger thread; the results of the executing part
+    private long refusedBytes; // on the ledger thread; unwrittenBytes at the last refusal, until a write
 
     /** Blocks finalized by one certificate. */
     private record Part(List<ProposedBlock> blocks, Bytes certificate, Certificates earlier, Consumer<Result> done) {
@@ -106,6 +118,7 @@ public final class CertifiedBlockImporter implements BlockImporter {
             return;
         }
         executing = true;
+        unwrittenBytes = 0;
         execute(waiting.remove(), 0);
     }
 
@@ -139,9 +152,43 @@ public final class CertifiedBlockImporter implements BlockImporter {
                 finalizeBefore(part, index);
                 check(part, index); // stops the node, unless its operator has just consented
             });
+        } else if (unwrittenBytes >= STEP_BYTES) {
+            thread.execute(() -> writeStep(part, index)); // after the write in progress
         } else {
             check(part, index);
         }
+    }
+
+    /**
+     * Writes the blocks before an index if the last has a certificate, and continues. A peer could omit certificates to exhaust
+     * the heap, so a long run without one is refused, and requested again. Each retry gets further, since honest peers may lack
+     * them too.
+     */
+    private void writeStep(Part part, int index) {
+        ProposedBlock previous = part.blocks().get(index - 1);
+        Optional<Bytes> certificate = part.earlier().verified(previous);
+        if (certificate.isPresent()) {
+            committer.finalizeBlock(previous.hash(), certificate.get());
+            unwrittenBytes = 0;
+            refusedBytes = 0;
+            execute(part, index);
+        } else if (unwrittenBytes > Math.max(2 * STEP_BYTES, refusedBytes) + STEP_BYTES) {
+            refusedBytes = unwrittenBytes;
+            complete(part, new Result.Invalid("too many state changes between two certificates"));
+        } else {
+            check(part, index);
+        }
+    }
+
+    private static long resultBytes(BlockState block) {
+        long bytes = block.encodedReceipts().size();
+        for (Optional<Bytes> value : block.changes().values()) {
+            bytes += CHANGE_OVERHEAD + value.orElse(Bytes.EMPTY).size();
+        }
+        for (KeyWrite write : block.writes()) { // includes overwritten values
+            bytes += write.value().orElse(Bytes.EMPTY).size();
+        }
+        return bytes;
     }
 
     /** Stores the executed blocks of a part, so that a stalled node has the release for its governor to review and approve. */
@@ -157,8 +204,10 @@ public final class CertifiedBlockImporter implements BlockImporter {
     }
 
     private void check(Part part, int index) {
-        processor.checkPipelined(part.blocks().get(index), result -> {
+        ProposedBlock block = part.blocks().get(index);
+        processor.checkPipelined(block, result -> {
             if (result instanceof CheckResult.Valid) {
+                committer.toWrite(block.hash()).ifPresent(state -> unwrittenBytes += resultBytes(state));
                 execute(part, index + 1);
             } else if (result instanceof CheckResult.UnknownParent) {
                 complete(part, new Result.Done()); // consensus was faster; the synchronizer rechecks
@@ -173,6 +222,7 @@ public final class CertifiedBlockImporter implements BlockImporter {
             thread.execute(() -> finalizePart(part)); // after the tasks already queued
             return;
         }
+        refusedBytes = 0;
         Optional<BlockState> target = committer.toWrite(part.last().hash());
         if (target.isEmpty() || waiting.isEmpty()) { // nothing to write, or nothing to execute concurrently
             target.ifPresent(block -> committer.notifyListeners(committer.write(block, part.certificate())));

@@ -16,7 +16,7 @@ public interface BlockImporter {
         /** The last block is now final on this node. */
         record Done() implements Result {}
 
-        /** A block does not extend this node's chain, or violates a rule. */
+        /** A block does not extend this node's chain, or violates a rule; or the run is too large for its certificates. */
         record Invalid(String reason) implements Result {}
     }
 
@@ -32,7 +32,7 @@ public interface BlockImporter {
      *
      * @param blocks consecutive blocks, in chain order
      * @param certificate the last block's certificate
-     * @param earlier the other blocks' certificates, for a node that must stop within the run
+     * @param earlier the other blocks' certificates, for a node that must stop or write within the run
      * @param done receives the result on an unspecified thread
      */
     void importFinal(List<ProposedBlock> blocks, Bytes certificate, Certificates earlier, Consumer<Result> done);

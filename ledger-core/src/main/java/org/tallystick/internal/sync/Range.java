@@ -23,7 +23,7 @@ import org.tallystick.spi.consensus.ProposedBlock;
  * @param bytes the total size
  */
 record Range(NodeId peer, List<ProposedBlock> blocks, List<Bytes> certificates, long bytes) {
-    /** Small calls can change a lot of state, and a part's changes are held in memory and written in one batch. */
+    /** Until a part is written, a state read may search the changes of each of its blocks. */
     private static final int MAX_BLOCKS_PER_PART = 24;
 
     /** Blocks that can be verified together, with the certificate of the last. */

@@ -155,14 +155,17 @@ final class JoinSoak implements Callable<Integer> {
             }
         })) {
             double during = openLoop(rate, 4 * MAX_SECONDS, () -> joined.get() != 0);
+            if (joined.get() == 0) {
+                printLine("the node has not joined within %d s", 4 * MAX_SECONDS);
+                return 1;
+            }
             double seconds = (joined.get() - startTime) / 1e9;
             long max = peakResidentMebibytes(child);
             printLine(
                     "joined a state of %d accounts in %.1f s at %s; load %.0f/s of %.0f/s, %.2f; %d rejected; resident at"
                             + " most %d MiB",
                     accounts, seconds, state.get(), during, rate, during / rate, rejected.get(), max);
-            boolean good =
-                    joined.get() != 0 && seconds < MAX_SECONDS && during >= MIN_RATIO * rate && max < MAX_MEBIBYTES;
+            boolean good = seconds < MAX_SECONDS && during >= MIN_RATIO * rate && max < MAX_MEBIBYTES;
             return good ? 0 : 1;
         }
     }
