@@ -20,7 +20,7 @@ const LINK_STATES = ['up', 'unknown', 'down'];
 const MAX_LABELLED_DIGITS = 4;
 
 /** These findings name no peer, but are not about this node's validator either. */
-const LEDGER_CAUSES = ['NO_QUORUM', 'VALIDATORS_OFFLINE', 'CONSENSUS_DELAYED', 'RELEASE_PENDING', 'NOTICE'];
+const LEDGER_CAUSES = ['NO_QUORUM', 'VALIDATORS_OFFLINE', 'CONSENSUS_DELAYED', 'RELEASE_PENDING'];
 
 /** @returns {Network} as of the last status */
 export function currentNetwork() {
@@ -34,7 +34,7 @@ export function currentNetwork() {
  */
 export function findingsOf({ findings }, { name, connection }) {
   return findings.filter(({ peer, cause }) =>
-    connection === 'SELF' ? !peer && !LEDGER_CAUSES.includes(cause) : peer === name,
+    connection === 'SELF' ? !peer && cause !== 'NOTICE' && !LEDGER_CAUSES.includes(cause) : peer === name,
   );
 }
 
@@ -183,8 +183,7 @@ export async function networkFigure() {
  * @param {Finding} finding
  */
 function subjectOf(network, { peer, cause }) {
-  const isOwn = cause === 'NOTICE' || !LEDGER_CAUSES.includes(cause);
-  return peer ? validatorName(network, peer) : t(isOwn ? 'nodes.thisNode' : 'network.title');
+  return peer ? validatorName(network, peer) : t(LEDGER_CAUSES.includes(cause) ? 'network.title' : 'nodes.thisNode');
 }
 
 /**
