@@ -89,6 +89,17 @@ public interface AccountClient {
     <R> CompletableFuture<List<CallOutcome<R>>> callInOrderForOutcomes(List<? extends Call<R>> calls);
 
     /**
+     * Executes a call of the contract {@code log} or {@code kv} after all earlier ones for the same name. Consecutive writes share
+     * a transaction. {@link AppendOnlyLog} and {@link KeyValueStore} write through this method, and describe its guarantees.
+     *
+     * @param name the log or store that the call changes
+     * @return the call's result; fails as {@link #call} does
+     * @throws IllegalArgumentException if the call belongs to another contract, or exceeds a limit of its record
+     */
+    @Experimental
+    <R> CompletableFuture<R> enqueue(String name, Call<R> call);
+
+    /**
      * Signs a transaction without submitting it, so that the application can persist it first. Its lane stays reserved until it
      * is final, rejected or expired, wherever it is submitted. Fails with {@link SubmitException} if no lane becomes free in
      * time.

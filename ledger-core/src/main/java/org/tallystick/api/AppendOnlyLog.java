@@ -1,5 +1,7 @@
 package org.tallystick.api;
 
+import java.util.function.UnaryOperator;
+import org.tallystick.model.LedgerException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -19,8 +21,13 @@ import org.tallystick.proof.LogEntryProof;
  * decides who else may append. Immutable and thread-safe; no method blocks.
  *
  * <p>A write completes when it is final. Its future fails with {@link RevertedException} if the ledger refuses it, and with
- * {@link SubmitException} if it is not known to be final. Concurrent appends get their indexes in any order. An argument beyond
- * its limit throws {@link IllegalArgumentException}.
+ * {@link SubmitException} if it is not known to be final. An argument beyond its limit throws
+ * {@link IllegalArgumentException}.
+ *
+ * <p>The writes of one account to one log take effect in the order of their calls, through whichever handles of one client they
+ * are made. A lone write leaves at once; those that arrive meanwhile share transactions, each with its own result. A failed
+ * write does not stop later ones, unless its outcome stays unknown: the writes that are waiting behind it then fail. Up to 32 MiB
+ * of writes can wait, and further ones are rejected with {@code SENDER_LIMIT}.
  */
 public final class AppendOnlyLog {
     private final LedgerClient ledger;
@@ -72,8 +79,8 @@ public final class AppendOnlyLog {
     }
 
     private CompletableFuture<Boolean> compareAndAppend(long index, Content content) {
-        return writer().callForOutcome(new LogContract.Append(name, content, Optional.of(index)))
-                .thenApply(result -> result.succeededUnless(LogContract.IndexMismatch.class));
+        return RevertedException.unlessReverted(
+                send(new LogContract.Append(name, content, Optional.of(index))), LogContract.IndexMismatch.class);
     }
 
     /** Returns the entry at an index; empty if there is none yet. */
@@ -108,13 +115,27 @@ public final class AppendOnlyLog {
     }
 
     /**
-     * Creates a proof of an entry, which anyone can {@linkplain LogEntryProof#verify verify} offline. Does not verify it.
+     * Creates a proof of an entry, which anyone can {@linkplain LogEntryProof#verify verify} offline. It discloses no other
+     * entry. Does not verify it.
      *
-     * @return fails with {@link org.tallystick.model.LedgerException} if the log has no such entry, or no proof is available
+     * @return fails with {@link LedgerException} if the log has no such entry, or no proof is available
      */
     public CompletableFuture<LogEntryProof> prove(long index) {
-        return ledger.prove(ProofRequest.value(LogContract.ID, LogEntryProof.stateKey(name, index)))
-                .thenApply(result -> LogEntryProof.of(name, index, result.resultOrThrow()));
+        return prove(index, request -> request);
+    }
+
+    /**
+     * Like {@link #prove(long)}, for a verifier that does not start from the genesis.
+     *
+     * @param start adapts the request, as in {@code request -> request.continuing(checkpoint)}
+     */
+    public CompletableFuture<LogEntryProof> prove(long index, UnaryOperator<ProofRequest> start) {
+        return ledger.query(new LogContract.PathTo(name, index)).thenCompose(found -> {
+            LogContract.EntryPath path =
+                    found.orElseThrow(() -> new LedgerException("there is no entry " + index + " in the log " + name));
+            return ledger.prove(start.apply(ProofRequest.value(LogContract.ID, LogEntryProof.stateKey(name, path))))
+                    .thenApply(result -> LogEntryProof.assemble(name, index, path, result.resultOrThrow()));
+        });
     }
 
     /** Returns the owner and the writers; empty if no account has written to this name. */
@@ -143,7 +164,7 @@ public final class AppendOnlyLog {
     }
 
     private <R> CompletableFuture<R> send(Call<R> call) {
-        return writer().call(call).thenApply(CallResult::value);
+        return writer().enqueue(name, call).copy();
     }
 
     private AccountClient writer() {

@@ -8,13 +8,11 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
-import org.tallystick.contract.Reason;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
-import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 
 /**
@@ -77,17 +75,6 @@ public final class CallOutcome<R> {
         } catch (MalformedException e) {
             throw new LedgerException("the result of " + call + " cannot be read: " + e.getMessage(), e);
         }
-    }
-
-    /** Returns false if the call reverted with the given reason, and otherwise true or throws as {@link #resultOrThrow} does. */
-    boolean succeededUnless(Class<? extends Reason> expected) {
-        if (receiptOrThrow().outcome() instanceof Outcome.Reverted reverted
-                && reverted.contract().equals(codec.id())
-                && reverted.code().equals(expected.getSimpleName())) {
-            return false;
-        }
-        resultOrThrow();
-        return true;
     }
 
     /** Returns the receipt, even if the contract reverted; throws as {@link SubmitResult#receiptOrThrow} does. */

@@ -26,6 +26,11 @@ import org.tallystick.proof.KeyValueProof;
  *
  * <p>A write completes when it is final. Its future fails with {@link RevertedException} if the ledger refuses it, and with
  * {@link SubmitException} if it is not known to be final.
+ *
+ * <p>The writes of one account to one store take effect in the order of their calls, through whichever handles of one client they
+ * are made. A lone write leaves at once; those that arrive meanwhile share transactions, each with its own result. A failed
+ * write does not stop later ones, unless its outcome stays unknown: the writes that are waiting behind it then fail. Up to 32 MiB
+ * of writes can wait, and further ones are rejected with {@code SENDER_LIMIT}.
  */
 public final class KeyValueStore {
     /** The version to expect of a key that must not exist. */
@@ -189,11 +194,11 @@ public final class KeyValueStore {
     }
 
     private <R> CompletableFuture<R> send(Call<R> call) {
-        return writer().call(call).thenApply(CallResult::value);
+        return writer().enqueue(name, call).copy();
     }
 
     private CompletableFuture<Boolean> sendIfCurrent(Call<?> call) {
-        return writer().callForOutcome(call).thenApply(result -> result.succeededUnless(VersionMismatch.class));
+        return RevertedException.unlessReverted(send(call), VersionMismatch.class);
     }
 
     private AccountClient writer() {

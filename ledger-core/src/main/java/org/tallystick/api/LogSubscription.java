@@ -77,7 +77,7 @@ final class LogSubscription implements Subscription {
 
     private void onAppended(FinalEvent<Appended> appended) {
         Appended event = appended.event();
-        while (event.log().equals(log.name()) && next <= event.index() && !ended.isDone()) {
+        while (event.log().equals(log.name()) && next < event.index() + event.count() && !ended.isDone()) {
             LogContract.Page page = readPage().join();
             if (page.entries().isEmpty()) {
                 throw new LedgerException(

@@ -1,5 +1,8 @@
 package org.tallystick.api;
 
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletableFuture;
+import org.tallystick.support.Experimental;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -67,6 +70,28 @@ public final class RevertedException extends LedgerException {
         SchemaDecoder decoder = codecs.schemas().get(reverted.contract().name());
         return new RevertedException(
                 reverted.code(), reason, language -> describe(reverted, decoder, language), reverted.call(), receipt);
+    }
+
+    /**
+     * Creates the exception for one write of a batch whose other writes may have succeeded.
+     *
+     * @param receipt that of the batch, which reports success
+     */
+    @Experimental
+    public static RevertedException ofBatchedWrite(Reason reason, Receipt receipt, ContractCodecs codecs) {
+        ContractCodec codec = codecs.codec(reason.getClass());
+        return of(codec.reverted(reason), Optional.of(codec), codecs, receipt);
+    }
+
+    /** Maps a write's result to true, and a revert with the given reason to false. Any other failure remains. */
+    static CompletableFuture<Boolean> unlessReverted(CompletableFuture<?> write, Class<? extends Reason> expected) {
+        return write.handle((result, failure) -> {
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            if (cause == null || (cause instanceof RevertedException reverted && expected.isInstance(reverted.reason))) {
+                return cause == null;
+            }
+            throw new CompletionException(cause);
+        });
     }
 
     /** Creates the exception for an unsuccessful transaction, without the contract's schema. */
@@ -147,7 +172,10 @@ public final class RevertedException extends LedgerException {
         return Optional.ofNullable(reason);
     }
 
-    /** Returns the receipt of the final transaction, which has its id, block height and fee; empty for a query. */
+    /**
+     * Returns the receipt of the final transaction, which has its id, block height and fee; empty for a query. For a write to a
+     * log or store it can be that of a batch whose other writes have succeeded.
+     */
     public Optional<Receipt> receipt() {
         return Optional.ofNullable(receipt);
     }

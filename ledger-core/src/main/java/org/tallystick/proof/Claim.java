@@ -1,5 +1,9 @@
 package org.tallystick.proof;
 
+import org.tallystick.support.Experimental;
+import org.tallystick.contract.store.StoreRecords;
+import org.tallystick.contract.store.LogEntry;
+import org.tallystick.contract.store.LogContract;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -70,6 +74,33 @@ public sealed interface Claim {
             if (key.size() > MAX_KEY || value.map(Bytes::size).orElse(0) > MAX_VALUE) {
                 throw new IllegalArgumentException("a state key has at most 256 bytes, a value at most " + MAX_VALUE);
             }
+        }
+    }
+
+    /**
+     * Claims that a log has an entry as of the block. It discloses no other entry.
+     *
+     * @param index the entry's position in the log, from 0
+     * @param path the entry's content, and its inclusion in the root of its segment
+     * @param segment the state row of that segment
+     */
+    @Experimental
+    record Logged(String log, long index, LogContract.EntryPath path, Held segment) implements Claim {
+        public Logged {
+            StoreRecords.requireName(log);
+            checked(path.siblings());
+            Objects.requireNonNull(segment, "segment");
+            if (index < 0) {
+                throw new IllegalArgumentException("an index in a log is at least 0, not " + index);
+            }
+        }
+
+        /**
+         * Returns the entry; empty unless the path leads to the root in the row of this log's segment. It is reliable only
+         * after the proof is verified.
+         */
+        public Optional<LogEntry> entry() {
+            return LogEntryProof.entryIn(this);
         }
     }
 

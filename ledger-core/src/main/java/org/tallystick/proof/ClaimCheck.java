@@ -58,6 +58,11 @@ final class ClaimCheck {
                             .isPresent(),
                     "the key " + held.key() + " of '" + held.space() + "' is not proven to have "
                             + (held.value().isPresent() ? "this value" : "no value"));
+        } else if (claim instanceof Claim.Logged logged) {
+            check(logged.segment());
+            require(
+                    logged.entry().isPresent(),
+                    "entry " + logged.index() + " of the log " + logged.log() + " is not proven to be this one");
         } else if (claim instanceof Claim.Continues continues) {
             require(
                     MerkleProofs.verifyConsistency(

@@ -36,7 +36,7 @@ public final class KeyValueProof {
      * @throws LedgerException if it is not about this key
      */
     public static KeyValueProof of(String store, String key, Proof proof) {
-        ProvenRows.claimedValue(proof, KeyValueContract.ID, stateKey(store, key), name(store, key));
+        ProvenRows.claimFor(proof, KeyValueContract.ID, stateKey(store, key), name(store, key));
         return new KeyValueProof(new KeyValueContract.Get(store, key), proof);
     }
 

@@ -1,5 +1,8 @@
 package org.tallystick.proof;
 
+import org.tallystick.support.Experimental;
+import org.tallystick.contract.store.LogContract.EntryPath;
+import java.util.List;
 import java.util.Optional;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.store.LogContract;
@@ -9,23 +12,42 @@ import org.tallystick.model.LedgerException;
 
 /**
  * A proof of one entry of an append-only log. Its file is an ordinary {@link Proof}, which {@code tallystick check-proof} also
- * verifies. Nothing is trusted before {@link #verify}. Immutable.
+ * verifies. It discloses no other entry. Nothing is trusted before {@link #verify}. Immutable.
  */
 public final class LogEntryProof {
     private static final LogContract CONTRACT = new LogContract();
 
-    private final LogContract.Get query;
+    private final Claim.Logged claim;
     private final Proof proof;
 
-    private LogEntryProof(LogContract.Get query, Proof proof) {
-        this.query = query;
+    private LogEntryProof(Claim.Logged claim, Proof proof) {
+        this.claim = claim;
         this.proof = proof;
     }
 
-    /** Returns the state key of an entry, for a {@code ProofRequest.value} that starts from a checkpoint. */
-    public static Bytes stateKey(String log, long index) {
-        LogContract.Get checked = new LogContract.Get(log, index);
-        return CONTRACT.entries().stateKey(new LogContract.Position(checked.log(), checked.index()));
+    /** Returns the state key of the segment that a path leads to. */
+    @Experimental
+    public static Bytes stateKey(String log, EntryPath path) {
+        return CONTRACT.segments().stateKey(new LogContract.SegmentKey(log, path.segment()));
+    }
+
+    /**
+     * Combines an entry's path with a proof of the value at its {@link #stateKey}, without verifying either.
+     * {@link org.tallystick.api.AppendOnlyLog#prove} does all these steps.
+     *
+     * @param path the result of {@link LogContract.PathTo}
+     * @throws LedgerException if the proof is not about that key
+     */
+    @Experimental
+    public static LogEntryProof assemble(String log, long index, EntryPath path, Proof ofSegment) {
+        Claim.Held segment = ProvenRows.claimFor(ofSegment, LogContract.ID, stateKey(log, path), name(log, index));
+        Claim.Logged logged = new Claim.Logged(log, index, path, segment);
+        List<Claim> claims = ofSegment.claims().stream()
+                .map(claim -> claim.equals(segment) ? logged : claim)
+                .toList();
+        return new LogEntryProof(
+                logged,
+                new Proof(ofSegment.steps(), ofSegment.attested(), ofSegment.certificate(), ofSegment.ancestor(), claims));
     }
 
     /**
@@ -34,13 +56,35 @@ public final class LogEntryProof {
      * @throws LedgerException if it does not claim that this entry exists
      */
     public static LogEntryProof of(String log, long index, Proof proof) {
-        Optional<Bytes> claimed =
-                ProvenRows.claimedValue(proof, LogContract.ID, stateKey(log, index), name(log, index));
-        if (claimed.isEmpty()) {
-            throw new LedgerException("there is no " + name(log, index) + " as of block "
-                    + proof.subject().height());
+        for (Claim claim : proof.claims()) {
+            if (claim instanceof Claim.Logged logged && logged.log().equals(log) && logged.index() == index) {
+                return new LogEntryProof(logged, proof);
+            }
         }
-        return new LogEntryProof(new LogContract.Get(log, index), proof);
+        throw new LedgerException("the proof is not about " + name(log, index));
+    }
+
+    /** See {@link Claim.Logged#entry}. */
+    static Optional<LogEntry> entryIn(Claim.Logged claim) {
+        Claim.Held row = claim.segment();
+        if (!row.space().equals(LogContract.ID.name())
+                || !row.key().equals(stateKey(claim.log(), claim.path()))
+                || row.value().isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(CONTRACT.segments().decode(row.value().get()))
+                    .filter(segment -> segment.contains(claim.index(), claim.path()))
+                    .map(segment -> new LogEntry(
+                            claim.log(),
+                            claim.index(),
+                            claim.path().content(),
+                            segment.sender(),
+                            segment.time(),
+                            segment.transaction()));
+        } catch (MalformedException e) {
+            return Optional.empty();
+        }
     }
 
     /**
@@ -64,17 +108,18 @@ public final class LogEntryProof {
      * @throws LedgerException if the proof is invalid; the message gives the reason
      */
     public LogEntry verify(LightClient verifier) {
-        return ProvenRows.verify(verifier, proof, CONTRACT, query).orElseThrow();
+        ProvenRows.verify(verifier, proof);
+        return claim.entry().orElseThrow();
     }
 
     /** The name of the entry's log. If the proof was received as JSON, its sender has chosen it. */
     public String log() {
-        return query.log();
+        return claim.log();
     }
 
     /** The entry's index. If the proof was received as JSON, its sender has chosen it. */
     public long index() {
-        return query.index();
+        return claim.index();
     }
 
     /** The underlying proof. */
@@ -89,6 +134,6 @@ public final class LogEntryProof {
 
     @Override
     public String toString() {
-        return "proof of " + name(query.log(), query.index());
+        return "proof of " + name(claim.log(), claim.index());
     }
 }

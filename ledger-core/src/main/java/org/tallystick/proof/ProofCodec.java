@@ -1,5 +1,8 @@
 package org.tallystick.proof;
 
+import org.tallystick.contract.store.StoreRecords;
+import org.tallystick.contract.store.LogContract.EntryPath;
+import org.tallystick.contract.store.Content;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.codec.CanonicalReader;
@@ -28,11 +31,13 @@ final class ProofCodec {
     private static final Bytes MAGIC = Bytes.utf8("tallystick/proof");
     private static final int VERSION = 1;
     private static final int MAX_HEADER = 4 << 10;
+    private static final int ENTRY_SALT_SIZE = 16;
     private static final int INCLUDED = 1;
     private static final int ENDED = 2;
     private static final int HELD = 3;
     private static final int CONTINUES = 4;
     private static final int LINK = 5;
+    private static final int LOGGED = 6;
 
     private ProofCodec() {}
 
@@ -109,10 +114,9 @@ final class ProofCodec {
             out.u8(ENDED).bytes32(ReceiptCodec.encode(ended.receipt()));
             writePath(out, ended.path());
         } else if (claim instanceof Claim.Held held) {
-            out.u8(HELD).text(held.space()).bytes16(held.key());
-            out.u8(held.value().isPresent() ? 1 : 0);
-            held.value().ifPresent(out::bytes32);
-            out.raw(KeyProofCodec.encode(held.proof()));
+            writeHeld(out.u8(HELD), held);
+        } else if (claim instanceof Claim.Logged logged) {
+            writeLogged(out.u8(LOGGED), logged);
         } else if (claim instanceof Claim.Continues continues) {
             out.u8(CONTINUES).u64(continues.size()).hash(continues.root());
             writePath(out, continues.path());
@@ -136,10 +140,41 @@ final class ProofCodec {
             case ENDED ->
                 new Claim.Ended(ReceiptCodec.decode(in.bytes32("receipt", ReceiptCodec.MAX_BYTES)), readPath(in));
             case HELD -> readHeld(in);
+            case LOGGED -> readLogged(in);
             case CONTINUES -> new Claim.Continues(in.u64("size of the history"), in.hash("history root"), readPath(in));
             case LINK -> new Claim.Link(in.u64("linked height"), in.hash("linked block"), readPath(in));
-            default -> throw new MalformedException("claim " + tag + " is not known; 1 to 5 are");
+            default -> throw new MalformedException("claim " + tag + " is not known; 1 to 6 are");
         };
+    }
+
+    private static void writeLogged(CanonicalWriter out, Claim.Logged logged) {
+        EntryPath path = logged.path();
+        writeHeld(out, logged.segment());
+        out.text(logged.log()).u64(path.segment()).u64(logged.index()).raw(path.salt());
+        out.u8(path.content().bytes().isPresent() ? 1 : 0).bytes16(path.content().asBytes());
+        writePath(out, path.siblings());
+    }
+
+    private static Claim.Logged readLogged(CanonicalReader in) throws MalformedException {
+        Claim.Held held = readHeld(in);
+        String log = in.text("log", StoreRecords.MAX_NAME);
+        long segment = in.u64("segment");
+        long index = in.u64("index of the entry");
+        Bytes salt = in.raw("salt", ENTRY_SALT_SIZE);
+        boolean isBinary = readFlag(in, "bytes");
+        Bytes bytes = in.bytes16("content", Content.MAX_BYTES);
+        Content content = isBinary ? Content.of(bytes) : Content.of(bytes.toUtf8());
+        if (!content.asBytes().equals(bytes)) {
+            throw new MalformedException("the text of the entry is not UTF-8");
+        }
+        return new Claim.Logged(log, index, new EntryPath(segment, content, salt, readPath(in)), held);
+    }
+
+    private static void writeHeld(CanonicalWriter out, Claim.Held held) {
+        out.text(held.space()).bytes16(held.key());
+        out.u8(held.value().isPresent() ? 1 : 0);
+        held.value().ifPresent(out::bytes32);
+        out.raw(KeyProofCodec.encode(held.proof()));
     }
 
     private static Claim.Held readHeld(CanonicalReader in) throws MalformedException {

@@ -1,5 +1,10 @@
 package org.tallystick.contract.store;
 
+import static org.tallystick.contract.store.StoreRecords.NONCE_SIZE;
+import org.tallystick.contract.store.StoreRecords.Writer;
+import org.tallystick.internal.contract.SystemContext;
+import org.tallystick.model.Receipt;
+import org.tallystick.model.MaxItems;
 import static org.tallystick.contract.store.StoreRecords.MAX_NAME;
 import static org.tallystick.contract.store.StoreRecords.requireName;
 import static org.tallystick.contract.store.StoreRecords.requireNotNegative;
@@ -46,6 +51,9 @@ public final class KeyValueContract extends RecordContract {
 
     /** The version that a compare-and-set expects of a key that does not exist. */
     public static final long ABSENT = 0;
+
+    /** The maximum number of writes in a {@link WriteAll}: each emits an event. */
+    public static final int MAX_BATCH_SIZE = Receipt.MAX_EVENTS;
 
     /** A listing reads this many rows at a time, since a page of large values is full after a few. */
     private static final int ROWS_PER_READ = 8;
@@ -96,6 +104,72 @@ public final class KeyValueContract extends RecordContract {
             requireNotNegative("a version", expectedVersion.orElse(ABSENT));
         }
     }
+
+    /**
+     * Sets and deletes keys in order, and returns a result for each write. A write that fails changes nothing, and the others
+     * still take effect. {@link org.tallystick.api.KeyValueStore} creates these calls by itself.
+     *
+     * @param writes 1 to {@link #MAX_BATCH_SIZE}, with at most {@link StoreRecords#MAX_BATCH_BYTES} of content in total
+     * @param nonce {@link StoreRecords#NONCE_SIZE} new random bytes that identify the batch
+     * @param after if present, the call reverts unless this is the nonce of the sender's last successful batch for this store
+     */
+    @Label(in = "en", value = "Set or delete several keys in the store {store}.")
+    @Label(in = "nl", value = "Schrijf of verwijder meerdere sleutels in de opslag {store}.")
+    @Experimental
+    public record WriteAll(
+            @MaxBytes(MAX_NAME) String store,
+            List<Write> writes,
+            @MaxBytes(NONCE_SIZE) Bytes nonce,
+            Optional<@MaxBytes(NONCE_SIZE) Bytes> after)
+            implements Call<WriteResults> {
+        /** Checks the name and the sizes. */
+        public WriteAll {
+            requireName(store);
+            writes = List.copyOf(writes);
+            long bytes = writes.stream()
+                    .mapToLong(write -> write.content().map(Content::size).orElse(0))
+                    .sum();
+            StoreRecords.requireBatch(writes.size(), MAX_BATCH_SIZE, bytes, nonce);
+        }
+    }
+
+    /**
+     * A write of a {@link WriteAll}; see {@link Put}.
+     *
+     * @param content empty to delete the key
+     */
+    @Experimental
+    public record Write(@MaxBytes(MAX_KEY) String key, Optional<Content> content, Optional<Long> expectedVersion) {
+        /** Checks the key and the version. */
+        public Write {
+            TextBounds.requireUtf8(key, 1, MAX_KEY, "a key");
+            requireNotNegative("a version", expectedVersion.orElse(ABSENT));
+        }
+    }
+
+    /** The result of a {@link WriteAll}, in the order of its writes. */
+    @Experimental
+    public record WriteResults(@MaxItems(MAX_BATCH_SIZE) List<WriteResult> results) {}
+
+    /** The result of one {@link Write}. */
+    @Experimental
+    public sealed interface WriteResult {}
+
+    /**
+     * The write has taken effect.
+     *
+     * @param version the number of the change in the store; {@link #ABSENT} if there was no key to delete
+     */
+    @Experimental
+    public record Written(long version) implements WriteResult {}
+
+    /** The key has another version than the expected one; see {@link VersionMismatch}. */
+    @Experimental
+    public record OtherVersion(long version) implements WriteResult {}
+
+    /** The key belongs to another account; see {@link NotTheKeyOwner}. */
+    @Experimental
+    public record OtherOwner(AccountId owner) implements WriteResult {}
 
     /** Transfers a key to another account, and returns its new version. For the owner of the key or of the store. */
     @Label(in = "en", value = "Make {owner} the owner of the key {key} in the store {store}.")
@@ -256,6 +330,7 @@ public final class KeyValueContract extends RecordContract {
     private final StateMap<Name, Long> versions = unorderedTable("versions", Name.class, Long.class);
     private final WriteAccessRules access =
             new WriteAccessRules(unorderedTable("stores", Name.class, WriteAccess.class));
+    private final BatchOrder batchOrder = new BatchOrder(unorderedTable("batches", Writer.class, Bytes.class));
 
     /** Creates the contract. Instances are stateless. */
     public KeyValueContract() {
@@ -264,6 +339,7 @@ public final class KeyValueContract extends RecordContract {
         labels("nl", StoreLabels.DUTCH + StoreLabels.KEY_VALUE_DUTCH);
         call(Put.class, this::put);
         call(Delete.class, this::delete);
+        call(WriteAll.class, this::writeAll);
         call(SetKeyOwner.class, this::setKeyOwner);
         voidCall(
                 SetWriter.class,
@@ -287,32 +363,86 @@ public final class KeyValueContract extends RecordContract {
 
     private long put(Put call, CallContext context) throws ContractRevert {
         access.requireWriter(context, call.store());
-        Key key = new Key(call.store(), call.key());
-        requireChangeable(context, key, call.expectedVersion());
-        long version = recordChange(context, key, ChangeKind.PUT, Optional.of(call.content()));
-        entries.put(
-                context,
-                key,
-                new Entry(call.content(), version, context.sender(), context.sender(), context.timestamp()));
-        return version;
+        return writeOne(context, call.store(), new Write(call.key(), Optional.of(call.content()), call.expectedVersion()));
     }
 
     private boolean delete(Delete call, CallContext context) throws ContractRevert {
-        requireWriterIfExists(context, call.store());
-        Key key = new Key(call.store(), call.key());
-        boolean exists = requireChangeable(context, key, call.expectedVersion());
-        if (exists) {
-            recordChange(context, key, ChangeKind.DELETE, Optional.empty());
-            entries.remove(context, key);
-        }
-        return exists;
+        access.requireWriterIfExists(context, call.store());
+        return writeOne(context, call.store(), new Write(call.key(), Optional.empty(), call.expectedVersion())) != ABSENT;
     }
 
-    /** A deletion does not claim a free name. */
-    private void requireWriterIfExists(CallContext context, String store) throws ContractRevert {
-        if (access.find(context, store).isPresent()) {
+    private long writeOne(CallContext context, String store, Write write) throws ContractRevert {
+        WriteResult result = applyAll(context, store, List.of(write)).get(0);
+        if (result instanceof Written written) {
+            return written.version();
+        }
+        throw new ContractRevert(reasonOf(write, result));
+    }
+
+    /** Returns the reason with which a failed write would revert as a call of its own. */
+    @Experimental
+    public static Reason reasonOf(Write write, WriteResult failure) {
+        return failure instanceof OtherVersion other
+                ? new VersionMismatch(write.key(), write.expectedVersion().orElseThrow(), other.version())
+                : new NotTheKeyOwner(write.key(), ((OtherOwner) failure).owner());
+    }
+
+    private WriteResults writeAll(WriteAll call, CallContext context) throws ContractRevert {
+        String store = call.store();
+        if (call.writes().stream().anyMatch(write -> write.content().isPresent())) {
+            ((SystemContext) context).requireRunning(new Put(store, "key", ""));
+        }
+        if (call.writes().stream().anyMatch(write -> write.content().isEmpty())) {
+            ((SystemContext) context).requireRunning(new Delete(store, "key", Optional.empty()));
+        }
+        access.requireWriterIfExists(context, store);
+        batchOrder.advance(context, store, call.nonce(), call.after());
+        List<WriteResult> results = applyAll(context, store, call.writes());
+        if (results.stream().anyMatch(KeyValueContract::isChange)) {
             access.requireWriter(context, store);
         }
+        return new WriteResults(results);
+    }
+
+    private static boolean isChange(WriteResult result) {
+        return result instanceof Written written && written.version() != ABSENT;
+    }
+
+    private List<WriteResult> applyAll(CallContext context, String store, List<Write> writes) {
+        long before = versions.get(context, new Name(store)).orElse(ABSENT);
+        long last = before;
+        List<WriteResult> results = new ArrayList<>(writes.size());
+        for (Write write : writes) {
+            WriteResult result = apply(context, new Key(store, write.key()), write, last + 1);
+            last += isChange(result) ? 1 : 0;
+            results.add(result);
+        }
+        if (last != before) {
+            versions.put(context, new Name(store), last);
+        }
+        return results;
+    }
+
+    /** The version is checked first, so that the loser of a race for a new key learns that it has lost, whoever has won. */
+    private WriteResult apply(CallContext context, Key key, Write write, long version) {
+        Optional<Entry> old = entries.get(context, key);
+        long actual = old.map(Entry::version).orElse(ABSENT);
+        if (write.expectedVersion().orElse(actual) != actual) {
+            return new OtherVersion(actual);
+        } else if (old.isPresent() && !old.get().owner().equals(context.sender())) {
+            return new OtherOwner(old.get().owner());
+        } else if (write.content().isPresent()) {
+            Content content = write.content().get();
+            entries.put(
+                    context, key, new Entry(content, version, context.sender(), context.sender(), context.timestamp()));
+            emitChange(context, key, ChangeKind.PUT, version, write.content());
+        } else if (old.isPresent()) {
+            entries.remove(context, key);
+            emitChange(context, key, ChangeKind.DELETE, version, Optional.empty());
+        } else {
+            return new Written(ABSENT);
+        }
+        return new Written(version);
     }
 
     /** The owner of the store may reassign any key, so that those of a revoked writer do not stay locked. */
@@ -324,30 +454,14 @@ public final class KeyValueContract extends RecordContract {
             throw new ContractRevert(new NotTheKeyOwner(call.key(), old.owner()));
         }
         ActionTracker.replace(context, KEY_TRANSFER, entries.stateKey(key));
-        long version = recordChange(context, key, ChangeKind.TRANSFER, Optional.empty());
+        long version = versions.update(context, new Name(key.store()), ABSENT, last -> last + 1);
+        emitChange(context, key, ChangeKind.TRANSFER, version, Optional.empty());
         entries.put(context, key, new Entry(old.content(), version, call.owner(), old.sender(), old.time()));
         return version;
     }
 
-    /**
-     * Returns whether the key exists. The version is checked first, so that the loser of a race for a new key learns that it
-     * has lost, whoever has won.
-     */
-    private boolean requireChangeable(CallContext context, Key key, Optional<Long> expected) throws ContractRevert {
-        Optional<Entry> old = entries.get(context, key);
-        long actual = old.map(Entry::version).orElse(ABSENT);
-        if (expected.isPresent() && expected.get() != actual) {
-            throw new ContractRevert(new VersionMismatch(key.key(), expected.get(), actual));
-        }
-        if (old.isPresent() && !old.get().owner().equals(context.sender())) {
-            throw new ContractRevert(new NotTheKeyOwner(key.key(), old.get().owner()));
-        }
-        return old.isPresent();
-    }
-
-    /** Takes the store's next version, and emits the event. */
-    private long recordChange(CallContext context, Key key, ChangeKind kind, Optional<Content> content) {
-        long version = versions.update(context, new Name(key.store()), ABSENT, last -> last + 1);
+    private static void emitChange(
+            CallContext context, Key key, ChangeKind kind, long version, Optional<Content> content) {
         context.emit(new KeyChanged(
                 key.store(),
                 key.key(),
@@ -356,7 +470,6 @@ public final class KeyValueContract extends RecordContract {
                 context.sender(),
                 content.flatMap(Content::textForEvent),
                 content.flatMap(Content::bytesForEvent)));
-        return version;
     }
 
     private Optional<KeyValue> find(StateReader state, Key key) {

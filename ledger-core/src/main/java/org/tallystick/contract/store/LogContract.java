@@ -1,5 +1,11 @@
 package org.tallystick.contract.store;
 
+import static org.tallystick.contract.store.StoreRecords.NONCE_SIZE;
+import org.tallystick.contract.store.StoreRecords.Writer;
+import org.tallystick.internal.contract.SystemContext;
+import org.tallystick.internal.merkle.MerkleTree;
+import org.tallystick.internal.merkle.MerkleProofs;
+import org.tallystick.model.MaxItems;
 import static org.tallystick.contract.store.StoreRecords.MAX_NAME;
 import static org.tallystick.contract.store.StoreRecords.requireName;
 import static org.tallystick.contract.store.StoreRecords.requireNotNegative;
@@ -30,6 +36,9 @@ import org.tallystick.support.Experimental;
 /**
  * The built-in contract with named append-only logs. No call changes or removes an entry. Entries are state, so they can be read
  * and proven after their blocks are pruned. {@link StoreRecords} says who owns a name.
+ *
+ * <p>The entries of one call form a segment, which has two rows: its {@link Entries}, and a {@link Segment} with their Merkle
+ * root. A proof needs only the second, and so discloses no other entry.
  */
 @RecordGroups(StoreRecords.class)
 public final class LogContract extends RecordContract {
@@ -38,6 +47,12 @@ public final class LogContract extends RecordContract {
 
     /** The contract version. */
     public static final int VERSION = 1;
+
+    /** The maximum number of entries in an {@link AppendAll}, and so in a segment. */
+    public static final int MAX_BATCH_SIZE = 256;
+
+    /** The resource units for hashing one entry into its segment's tree. */
+    private static final int UNITS_PER_ENTRY = 10;
 
     /**
      * Appends an entry, and returns its index. The first entry creates the log.
@@ -59,6 +74,51 @@ public final class LogContract extends RecordContract {
             this(log, Content.of(text), Optional.empty());
         }
     }
+
+    /**
+     * Appends entries in order, as one segment. An entry whose condition fails is skipped, and the
+     * others are still appended. {@link org.tallystick.api.AppendOnlyLog} creates these calls by itself.
+     *
+     * @param entries 1 to {@link #MAX_BATCH_SIZE}, with at most {@link StoreRecords#MAX_BATCH_BYTES} of content in total
+     * @param nonce {@link StoreRecords#NONCE_SIZE} new random bytes. They salt the entries: whoever can guess them can use the
+     *     proof of one entry to test guesses of the others
+     * @param after if present, the call reverts unless this is the nonce of the sender's last successful batch for this log
+     */
+    @Label(in = "en", value = "Append several entries to the log {log}.")
+    @Label(in = "nl", value = "Voeg meerdere regels toe aan het logboek {log}.")
+    @Experimental
+    public record AppendAll(
+            @MaxBytes(MAX_NAME) String log,
+            List<NewEntry> entries,
+            @MaxBytes(NONCE_SIZE) Bytes nonce,
+            Optional<@MaxBytes(NONCE_SIZE) Bytes> after)
+            implements Call<Indexes> {
+        /** Checks the name and the sizes. */
+        public AppendAll {
+            requireName(log);
+            entries = List.copyOf(entries);
+            long bytes = entries.stream().mapToLong(entry -> entry.content().size()).sum();
+            StoreRecords.requireBatch(entries.size(), MAX_BATCH_SIZE, bytes, nonce);
+        }
+    }
+
+    /** An entry of an {@link AppendAll}; see {@link Append}. */
+    @Experimental
+    public record NewEntry(Content content, Optional<Long> expectedIndex) {
+        /** Checks the index. */
+        public NewEntry {
+            requireNotNegative("an index", expectedIndex.orElse(0L));
+        }
+    }
+
+    /**
+     * The result of an {@link AppendAll}. The other entries have consecutive indexes.
+     *
+     * @param first the size of the log before the call, and so the index of the first entry that it appended
+     * @param skipped the positions in the call, from 0 and ascending, of the entries whose condition has failed
+     */
+    @Experimental
+    public record Indexes(long first, @MaxItems(MAX_BATCH_SIZE) List<Integer> skipped) {}
 
     /** Allows an account to append, or revokes that. For the owner. */
     @Label(in = "en", value = "Account {account} {allowed} append to the log {log}.")
@@ -118,6 +178,33 @@ public final class LogContract extends RecordContract {
         }
     }
 
+    /** Returns what a proof of an entry needs besides its segment's row; empty if the log has no entry at that index. */
+    @Experimental
+    public record PathTo(@MaxBytes(MAX_NAME) String log, long index) implements Query<Optional<EntryPath>> {
+        /** Checks the name and the index. */
+        public PathTo {
+            requireName(log);
+            requireNotNegative("an index", index);
+        }
+    }
+
+    /**
+     * An entry's leaf, and its audit path to the root of its segment.
+     *
+     * @param segment the number of the segment in its log, from 0
+     * @param salt 16 bytes
+     */
+    @Experimental
+    public record EntryPath(long segment, Content content, Bytes salt, List<Hash> siblings) {
+        /** Checks the salt, and copies the list. */
+        public EntryPath {
+            siblings = List.copyOf(siblings);
+            if (segment < 0 || salt.size() != SegmentTree.SALT_SIZE) {
+                throw new IllegalArgumentException("a segment's number is at least 0, and a salt has 16 bytes");
+            }
+        }
+    }
+
     /** Returns the number of entries; 0 if the log does not exist. */
     @Experimental
     public record SizeOf(@MaxBytes(MAX_NAME) String log) implements Query<Long> {}
@@ -133,17 +220,16 @@ public final class LogContract extends RecordContract {
      */
     public record Page(List<LogEntry> entries, Optional<Long> next) {}
 
-    /** An entry was appended. Its text or bytes are included up to {@link Content#MAX_BYTES_IN_EVENT}; else both are empty. */
-    @Label(in = "en", value = "{account} appended entry {index} to the log {log}.")
-    @Label(in = "nl", value = "{account} voegde regel {index} toe aan het logboek {log}.")
+    /**
+     * A segment was appended. It has no content, which {@link Read} returns.
+     *
+     * @param index that of its first entry
+     * @param count the number of its entries
+     */
+    @Label(in = "en", value = "{account} appended to the log {log}: {count} from entry {index}.")
+    @Label(in = "nl", value = "{account} schreef in het logboek {log}: {count} vanaf regel {index}.")
     @Experimental
-    public record Appended(
-            @MaxBytes(MAX_NAME) String log,
-            long index,
-            AccountId account,
-            Optional<@MaxBytes(Content.MAX_BYTES_IN_EVENT) String> text,
-            Optional<@MaxBytes(Content.MAX_BYTES_IN_EVENT) Bytes> bytes)
-            implements Event {}
+    public record Appended(@MaxBytes(MAX_NAME) String log, long index, int count, AccountId account) implements Event {}
 
     /** A conditional append found another size. */
     @Label(
@@ -156,15 +242,55 @@ public final class LogContract extends RecordContract {
     @Experimental
     public record IndexMismatch(@MaxBytes(MAX_NAME) String log, long expected, long actual) implements Reason {}
 
-    /** The key of the table {@code entries}. */
+    /**
+     * The key of the table {@code entries}.
+     *
+     * @param index that of the segment's first entry
+     */
+    @Experimental
     public record Position(@MaxBytes(MAX_NAME) String log, long index) {}
 
-    /** The value of the table {@code entries}. */
-    public record Entry(Content content, AccountId sender, Instant time, Hash transaction) {}
+    /**
+     * The value of the table {@code entries}: the content of one segment.
+     *
+     * @param nonce that of the {@link AppendAll}; empty for an {@link Append}
+     */
+    @Experimental
+    public record Entries(List<Content> contents, @MaxBytes(NONCE_SIZE) Bytes nonce) {}
 
-    private final StateMap<Position, Entry> entries = unorderedTable("entries", Position.class, Entry.class);
-    private final StateMap<Name, Long> sizes = unorderedTable("sizes", Name.class, Long.class);
+    /**
+     * The key of the table {@code segments}.
+     *
+     * @param number from 0 and without gaps
+     */
+    @Experimental
+    public record SegmentKey(@MaxBytes(MAX_NAME) String log, long number) {}
+
+    /**
+     * The value of the table {@code segments}: what the entries of one call have in common.
+     *
+     * @param index that of its first entry
+     * @param root of the Merkle tree of its entries
+     */
+    @Experimental
+    public record Segment(long index, int count, AccountId sender, Instant time, Hash transaction, Hash root) {
+        /** Returns whether a path leads from an entry with an index in the log to the root of this segment. */
+        public boolean contains(long entryIndex, EntryPath path) {
+            Hash leaf = MerkleTree.leafHash(SegmentTree.leaf(path.salt(), path.content()));
+            return entryIndex >= index
+                    && MerkleProofs.verifyInclusion(leaf, entryIndex - index, count, path.siblings(), root);
+        }
+    }
+
+    /** The value of the table {@code sizes}. */
+    record Size(long entries, long segments) {}
+
+    // KeyWrite knows that the table of entries is the first.
+    private final StateMap<Position, Entries> entries = unorderedTable("entries", Position.class, Entries.class);
+    private final StateMap<SegmentKey, Segment> segments = unorderedTable("segments", SegmentKey.class, Segment.class);
+    private final StateMap<Name, Size> sizes = unorderedTable("sizes", Name.class, Size.class);
     private final WriteAccessRules access = new WriteAccessRules(unorderedTable("logs", Name.class, WriteAccess.class));
+    private final BatchOrder batchOrder = new BatchOrder(unorderedTable("batches", Writer.class, Bytes.class));
 
     /** Creates the contract. Instances are stateless. */
     public LogContract() {
@@ -172,60 +298,141 @@ public final class LogContract extends RecordContract {
         labels("en", StoreLabels.ENGLISH + StoreLabels.LOG_ENGLISH);
         labels("nl", StoreLabels.DUTCH + StoreLabels.LOG_DUTCH);
         call(Append.class, this::append);
+        call(AppendAll.class, this::appendAll);
         voidCall(
                 SetWriter.class,
                 (call, context) -> access.setWriter(context, call.log(), call.account(), call.allowed()));
         voidCall(SetOpen.class, (call, context) -> access.setOpen(context, call.log(), call.open()));
         voidCall(SetOwner.class, (call, context) -> access.setOwner(context, call.log(), call.owner()));
-        query(Get.class, (query, state) -> entryAt(state, query.log(), query.index()));
+        query(Get.class, (query, state) -> read(new Read(query.log(), query.index(), 1), state).entries().stream().findFirst());
+        query(PathTo.class, this::pathTo);
         query(Read.class, this::read);
-        query(SizeOf.class, (query, state) -> sizeOf(state, query.log()));
+        query(SizeOf.class, (query, state) -> sizeOf(state, query.log()).entries());
         query(AccessTo.class, (query, state) -> access.find(state, query.log()));
     }
 
-    /** Returns the table of entries, for proofs. */
-    public StateMap<Position, Entry> entries() {
+    /** Returns the table with the content of the segments. */
+    @Experimental
+    public StateMap<Position, Entries> entries() {
         return entries;
+    }
+
+    /** Returns the table of segments, for proofs. */
+    @Experimental
+    public StateMap<SegmentKey, Segment> segments() {
+        return segments;
     }
 
     private long append(Append call, CallContext context) throws ContractRevert {
         access.requireWriter(context, call.log());
-        long index = sizeOf(context, call.log());
-        long expected = call.expectedIndex().orElse(index);
-        if (expected != index) {
-            throw new ContractRevert(new IndexMismatch(call.log(), expected, index));
+        Size size = sizeOf(context, call.log());
+        long expected = call.expectedIndex().orElse(size.entries());
+        if (expected != size.entries()) {
+            throw new ContractRevert(new IndexMismatch(call.log(), expected, size.entries()));
         }
-        Content content = call.content();
-        sizes.put(context, new Name(call.log()), index + 1);
-        entries.put(
+        addSegment(context, call.log(), size, new Entries(List.of(call.content()), Bytes.EMPTY));
+        return size.entries();
+    }
+
+    private Indexes appendAll(AppendAll call, CallContext context) throws ContractRevert {
+        ((SystemContext) context).requireRunning(new Append(call.log(), ""));
+        access.requireWriterIfExists(context, call.log());
+        batchOrder.advance(context, call.log(), call.nonce(), call.after());
+        Size size = sizeOf(context, call.log());
+        List<Content> contents = new ArrayList<>();
+        List<Integer> skipped = new ArrayList<>();
+        for (NewEntry entry : call.entries()) {
+            long index = size.entries() + contents.size();
+            if (entry.expectedIndex().orElse(index) == index) {
+                contents.add(entry.content());
+            } else {
+                skipped.add(contents.size() + skipped.size());
+            }
+        }
+        if (!contents.isEmpty()) {
+            access.requireWriter(context, call.log());
+            addSegment(context, call.log(), size, new Entries(contents, call.nonce()));
+        }
+        return new Indexes(size.entries(), skipped);
+    }
+
+    private void addSegment(CallContext context, String log, Size before, Entries added) {
+        long first = before.entries();
+        int count = added.contents().size();
+        ((SystemContext) context).charge((long) UNITS_PER_ENTRY * count);
+        Hash root = new SegmentTree(first, added).root();
+        entries.put(context, new Position(log, first), added);
+        segments.put(
                 context,
-                new Position(call.log(), index),
-                new Entry(content, context.sender(), context.timestamp(), context.transactionId()));
-        context.emit(
-                new Appended(call.log(), index, context.sender(), content.textForEvent(), content.bytesForEvent()));
-        return index;
+                new SegmentKey(log, before.segments()),
+                new Segment(first, count, context.sender(), context.timestamp(), context.transactionId(), root));
+        sizes.put(context, new Name(log), new Size(first + count, before.segments() + 1));
+        context.emit(new Appended(log, first, count, context.sender()));
     }
 
-    private long sizeOf(StateReader state, String log) {
-        return sizes.get(state, new Name(log)).orElse(0L);
+    private Size sizeOf(StateReader state, String log) {
+        return sizes.get(state, new Name(log)).orElse(new Size(0, 0));
     }
 
-    private Optional<LogEntry> entryAt(StateReader state, String log, long index) {
-        return entries.get(state, new Position(log, index))
-                .map(entry ->
-                        new LogEntry(log, index, entry.content(), entry.sender(), entry.time(), entry.transaction()));
+    private Segment segment(StateReader state, String log, long number) {
+        return segments.get(state, new SegmentKey(log, number)).orElseThrow();
+    }
+
+    private Entries entriesOf(StateReader state, String log, Segment segment) {
+        return entries.get(state, new Position(log, segment.index())).orElseThrow();
+    }
+
+    /**
+     * Returns the number of the segment with an entry that exists, by binary search. Since every segment has an entry, the
+     * initial range is small near the end of the log, and is a single segment if no entries were batched.
+     */
+    private long findSegment(StateReader state, String log, Size size, long index) {
+        long low = Math.max(0, size.segments() - (size.entries() - index));
+        long high = Math.min(index, size.segments() - 1);
+        while (low < high) {
+            long middle = (low + high + 1) >>> 1;
+            if (segment(state, log, middle).index() <= index) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return low;
+    }
+
+    private Optional<EntryPath> pathTo(PathTo query, StateReader state) {
+        Size size = sizeOf(state, query.log());
+        if (query.index() >= size.entries()) {
+            return Optional.empty();
+        }
+        long number = findSegment(state, query.log(), size, query.index());
+        Segment segment = segment(state, query.log(), number);
+        Entries stored = entriesOf(state, query.log(), segment);
+        SegmentTree tree = new SegmentTree(segment.index(), stored);
+        Content content = stored.contents().get((int) (query.index() - segment.index()));
+        return Optional.of(new EntryPath(number, content, tree.salt(query.index()), tree.path(query.index())));
     }
 
     private Page read(Read query, StateReader state) {
-        long size = sizeOf(state, query.log());
+        String log = query.log();
+        Size size = sizeOf(state, log);
         List<LogEntry> page = new ArrayList<>();
         long next = query.from();
+        long number = next < size.entries() ? findSegment(state, log, size, next) : size.segments();
         int bytes = 0;
-        while (next < size && page.size() < query.limit() && bytes < StoreRecords.FULL_PAGE_BYTES) {
-            LogEntry entry = entryAt(state, query.log(), next++).orElseThrow();
-            page.add(entry);
-            bytes += entry.content().size();
+        for (; number < size.segments() && !isFull(query, page, bytes); number++) {
+            Segment segment = segment(state, log, number);
+            List<Content> contents = entriesOf(state, log, segment).contents();
+            for (; next < segment.index() + segment.count() && !isFull(query, page, bytes); next++) {
+                Content content = contents.get((int) (next - segment.index()));
+                page.add(new LogEntry(log, next, content, segment.sender(), segment.time(), segment.transaction()));
+                bytes += content.size();
+            }
         }
-        return new Page(page, next < size ? Optional.of(next) : Optional.empty());
+        return new Page(page, next < size.entries() ? Optional.of(next) : Optional.empty());
+    }
+
+    private static boolean isFull(Read query, List<LogEntry> page, int bytes) {
+        return page.size() == query.limit() || bytes >= StoreRecords.FULL_PAGE_BYTES;
     }
 }

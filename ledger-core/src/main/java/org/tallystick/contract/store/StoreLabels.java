@@ -17,12 +17,14 @@ final class StoreLabels {
             allowed = toegestaan
             allowed.false = mag niet meer
             allowed.true = mag
+            batches = laatste reeksen
             bytes = bytes
             content = inhoud
             expected = verwacht
             limit = maximum
             name = naam
             next = volgende
+            nonce = toevalswaarde
             open = open voor iedereen
             open.false = alleen de eigenaar en de genoemde schrijvers
             open.true = elk account
@@ -38,23 +40,37 @@ final class StoreLabels {
 
     static final String LOG_ENGLISH = """
             get = look up an entry
+            pathTo = path to an entry
             read = read entries
             sizeOf = number of entries
             """;
 
     static final String LOG_DUTCH = """
+            after = na reeks
             append = toevoegen
+            appendAll = meerdere toevoegen
             appended = toegevoegd
+            contents = inhoud
+            count = aantal
             entries = regels
             expectedIndex = verwacht nummer
+            first = eerste nummer
             from = vanaf nummer
             get = een regel opzoeken
             index = nummer
             log = logboek
             logs = logboeken
+            number = volgnummer
+            pathTo = pad naar een regel
             read = regels lezen
+            root = wortel
+            salt = zout
+            segment = segment
+            segments = segmenten
+            siblings = pad
             sizeOf = aantal regels
             sizes = aantallen regels
+            skipped = overgeslagen
             transaction = transactie
             """;
 
@@ -70,7 +86,7 @@ final class StoreLabels {
             ChangeKind.DELETE = verwijderd
             ChangeKind.PUT = geschreven
             ChangeKind.TRANSFER = nieuwe eigenaar
-            after = na sleutel
+            after = na
             delete = verwijderen
             entries = sleutels en waarden
             expectedVersion = verwachte versie
@@ -81,11 +97,14 @@ final class StoreLabels {
             listKeys = sleutels opsommen
             prefix = voorvoegsel
             put = schrijven
+            results = resultaten
             setKeyOwner = sleutel overdragen
             store = opslag
             stores = opslagen
             version = versie
             versions = laatste versies
+            writeAll = meerdere schrijven
+            writes = wijzigingen
             """;
 
     private StoreLabels() {}

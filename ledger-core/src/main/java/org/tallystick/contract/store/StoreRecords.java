@@ -1,5 +1,6 @@
 package org.tallystick.contract.store;
 
+import org.tallystick.model.Bytes;
 import org.tallystick.contract.Label;
 import org.tallystick.contract.Reason;
 import org.tallystick.internal.text.TextBounds;
@@ -24,8 +25,22 @@ public final class StoreRecords {
     /** A page ends with the item that brings its content to this size, in bytes. */
     public static final int FULL_PAGE_BYTES = 256 << 10;
 
+    /** The maximum size of all content in one batch of writes, in bytes. It keeps a log segment within the limit for a value. */
+    public static final int MAX_BATCH_BYTES = 62_000;
+
+    /** The size of the nonce of a batch of writes, in bytes. */
+    public static final int NONCE_SIZE = 16;
+
     /** The key of a table with one row per log or store. */
     record Name(@MaxBytes(MAX_NAME) String name) {}
+
+    /** The key of a table with one row per log or store, and account. */
+    record Writer(@MaxBytes(MAX_NAME) String name, AccountId account) {}
+
+    /** The batch that this one names as its predecessor is not the sender's last successful one. */
+    @Label(in = "en", value = "This batch for {name} does not directly follow the one that it names. Send it again.")
+    @Label(in = "nl", value = "Deze reeks voor {name} volgt niet direct op de genoemde reeks. Stuur haar opnieuw.")
+    public record OutOfOrder(@MaxBytes(MAX_NAME) String name) implements Reason {}
 
     /** The sender may not write to this log or store. */
     @Label(
@@ -74,6 +89,16 @@ public final class StoreRecords {
 
     private static boolean isAllowedInName(int c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || "._-/".indexOf(c) >= 0;
+    }
+
+    /** Checks the size and the nonce of a batch of writes. */
+    static void requireBatch(int writes, int maxWrites, long contentBytes, Bytes nonce) {
+        if (writes < 1 || writes > maxWrites || contentBytes > MAX_BATCH_BYTES) {
+            throw new IllegalArgumentException("a batch has 1 to " + maxWrites + " writes with at most "
+                    + MAX_BATCH_BYTES + " bytes of content, not " + writes + " with " + contentBytes + "; split it");
+        } else if (nonce.size() != NONCE_SIZE) {
+            throw new IllegalArgumentException("a nonce is " + NONCE_SIZE + " random bytes, not " + nonce.size());
+        }
     }
 
     static void requirePageSize(int limit) {

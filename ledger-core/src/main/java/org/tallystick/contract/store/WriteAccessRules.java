@@ -43,6 +43,13 @@ final class WriteAccessRules {
         return access;
     }
 
+    /** For a call that may turn out to change nothing, and then must not claim a free name. */
+    void requireWriterIfExists(CallContext context, String name) throws ContractRevert {
+        if (find(context, name).isPresent()) {
+            requireWriter(context, name);
+        }
+    }
+
     void setWriter(CallContext context, String name, AccountId account, boolean allowed) throws ContractRevert {
         WriteAccess access = requireOwner(context, name);
         guardAgainstStaleGrant(context, WRITER_REMOVAL, account.hash().toHex() + name, allowed);

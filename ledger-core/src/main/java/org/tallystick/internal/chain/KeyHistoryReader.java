@@ -164,7 +164,7 @@ public final class KeyHistoryReader {
                         return false;
                     }
                     body = body == null ? readBody(row.height()) : body;
-                    changes.add(changeOf(write, header, body));
+                    changes.add(changeOf(withValue(write), header, body));
                     valueBytes += write.value().map(Bytes::size).orElse(0);
                     reached = Cursor.before(header, write.position());
                 }
@@ -172,6 +172,12 @@ public final class KeyHistoryReader {
         }
         reached = Cursor.before(header, 0);
         return true;
+    }
+
+    private KeyWrite withValue(KeyWrite write) {
+        return KeyWrite.isWrittenOnce(key.key())
+                ? new KeyWrite(write.key(), Optional.ofNullable(view.state(key)), write.position())
+                : write;
     }
 
     private Bytes readBody(long height) {

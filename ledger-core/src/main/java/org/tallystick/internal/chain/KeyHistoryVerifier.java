@@ -1,5 +1,8 @@
 package org.tallystick.internal.chain;
 
+import org.tallystick.internal.state.StateRecords;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.model.Bytes;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -101,7 +104,19 @@ final class KeyHistoryVerifier {
 
     private boolean isCurrent(KeyWrite write) {
         byte[] row = store.get(ColumnFamily.STATE, write.key().toArray());
+        if (row != null && write.value().equals(Optional.of(Bytes.EMPTY)) && isWrittenOnce(write.key(), row)) {
+            return true;
+        }
         return write.value().map(Sha256::hash).equals(Optional.ofNullable(row).map(StateRows::valueHash));
+    }
+
+    private boolean isWrittenOnce(Hash key, byte[] row) {
+        byte[] record = StateRows.record(store, key.toArray(), row);
+        try {
+            return record != null && KeyWrite.isWrittenOnce(StateRecords.keyIn(record));
+        } catch (MalformedException e) {
+            return false;
+        }
     }
 
     /** Every expected row has been checked, so equal counts exclude all others. Rows below the history are never read. */

@@ -340,7 +340,8 @@ final class ContractCallContext implements SystemContext, BridgeContext {
     }
 
     /** Reverts a call that is paused by an emergency stop. Not metered. */
-    void requireRunning(Object call) throws ContractRevert {
+    @Override
+    public void requireRunning(Object call) throws ContractRevert {
         contracts.requireRunning(contract, call, timestamp(), this::read);
     }
 

@@ -51,7 +51,7 @@ public final class StateOverlay implements StateReads {
     void change(HashedKey key, Optional<Bytes> value) {
         changes.put(key, value);
         if (keyWrites != null && KeyWrite.hasHistory(key.key())) {
-            keyWrites.add(new KeyWrite(key.hash(), value, position));
+            keyWrites.add(KeyWrite.of(key, value, position));
         }
         if (log != null) {
             log.writes().add(Map.entry(key, value));

@@ -53,6 +53,7 @@ public final class AccountLanes {
 
     private final SigningBackend backend;
     private final RetryDelays retryDelays;
+    private final WriteQueues writeQueues;
     private final Map<AccountId, Account> accounts = new HashMap<>(); // guarded by this; rounds run until it is empty
     private int firstLane; // guarded by this; see avoid
 
@@ -65,6 +66,12 @@ public final class AccountLanes {
     public AccountLanes(SigningBackend backend, RetryDelays retryDelays) {
         this.backend = backend;
         this.retryDelays = retryDelays;
+        this.writeQueues = new WriteQueues(backend, retryDelays);
+    }
+
+    /** The queues of the writes to logs and stores, which all clients of this ledger instance share. */
+    WriteQueues writeQueues() {
+        return writeQueues;
     }
 
     long now() {

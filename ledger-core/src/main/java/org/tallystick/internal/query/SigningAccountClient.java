@@ -1,5 +1,7 @@
 package org.tallystick.internal.query;
 
+import org.tallystick.contract.store.KeyValueContract;
+import org.tallystick.contract.store.LogContract;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -132,7 +134,7 @@ public record SigningAccountClient(
         int inFlight = fees.isPresent() ? 1 : MAX_IN_FLIGHT;
         List<Call<R>> next = calls.subList(results.size(), Math.min(calls.size(), results.size() + inFlight));
         List<Call<?>> untyped = List.copyOf(next);
-        return afterDeposits(untyped, () -> signInOneLane(untyped))
+        return afterDeposits(untyped, () -> signInOneLane(untyped, lanes.validUntil(validity)))
                 .thenCompose(signed -> submitInOrder(next, signed, results))
                 .exceptionally(fault -> {
                     if (fault.getCause() instanceof SubmitException unsigned) {
@@ -146,12 +148,22 @@ public record SigningAccountClient(
                         : CompletableFuture.completedFuture(List.copyOf(results)));
     }
 
-    private CompletableFuture<List<SignedTransaction>> signInOneLane(List<Call<?>> calls) {
-        if (calls.size() == 1) {
-            return signTransaction(contractOf(calls.get(0)), encode(calls.get(0)))
-                    .thenApply(List::of);
+    @Override
+    @SuppressWarnings("unchecked") // a write completes with the result of its call
+    public <R> CompletableFuture<R> enqueue(String name, Call<R> call) {
+        ContractId contract = contractOf(call);
+        if (!contract.equals(LogContract.ID) && !contract.equals(KeyValueContract.ID)) {
+            throw new IllegalArgumentException("only calls of log and kv can be queued; use call for " + contract);
         }
-        long validUntil = lanes.validUntil(validity);
+        QueuedWrite write = new QueuedWrite(this, call, encode(call).size(), lanes.validUntil(validity));
+        return (CompletableFuture<R>) lanes.writeQueues().add(new WriteQueues.Key(id, contract, name), write);
+    }
+
+    /** Signs calls with consecutive sequence numbers. On a ledger with fees there must be only one. */
+    CompletableFuture<List<SignedTransaction>> signInOneLane(List<? extends Call<?>> calls, long validUntil) {
+        if (calls.size() == 1) {
+            return sign(contractOf(calls.get(0)), encode(calls.get(0)), validUntil).thenApply(List::of);
+        }
         return lanes.acquire(id, validUntil).thenApply(slot -> {
             try {
                 long first = slot.sequence;
@@ -275,7 +287,7 @@ public record SigningAccountClient(
      * changed. To prevent double execution, this applies only if the first transaction can never become final: it was rejected,
      * so no node ever accepted it, or it was dropped and its number is used without a receipt for it.
      */
-    private CompletableFuture<Boolean> needsResigning(Transaction body, SubmitResult result) {
+    CompletableFuture<Boolean> needsResigning(Transaction body, SubmitResult result) {
         if (result instanceof SubmitResult.Dropped dropped) {
             return backend.isSuperseded(body, dropped);
         } else if (!backend.trustsRejections()) {
@@ -294,7 +306,7 @@ public record SigningAccountClient(
                 });
     }
 
-    private CompletableFuture<SubmitResult> submitUntilKnown(SignedTransaction transaction) {
+    CompletableFuture<SubmitResult> submitUntilKnown(SignedTransaction transaction) {
         return backend.submit(transaction).thenCompose(result -> {
             boolean again = result instanceof SubmitResult.Rejected rejected
                     && rejected.rejection().isTransient()

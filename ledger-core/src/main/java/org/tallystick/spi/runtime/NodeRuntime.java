@@ -1,5 +1,7 @@
 package org.tallystick.spi.runtime;
 
+import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.model.Bytes;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.LongPredicate;
@@ -31,6 +33,13 @@ public interface NodeRuntime extends Scheduler, AutoCloseable {
 
     /** Random numbers for jitter and sampling; not for secrets. May be called from any thread. */
     RandomGenerator random();
+
+    /** Returns unpredictable bytes. May be called from any thread. Only a simulation overrides it, to be reproducible. */
+    default Bytes secret(int size) {
+        byte[] secret = new byte[size];
+        JdkProvider.random().nextBytes(secret);
+        return Bytes.wrap(secret);
+    }
 
     /**
      * Creates a serial FIFO executor. Tasks may block and may run on different threads; each happens-before the next. Tasks

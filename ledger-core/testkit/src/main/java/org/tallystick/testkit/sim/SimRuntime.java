@@ -1,5 +1,6 @@
 package org.tallystick.testkit.sim;
 
+import org.tallystick.model.Bytes;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Objects;
@@ -166,6 +167,13 @@ public final class SimRuntime implements NodeRuntime {
     @Override
     public RandomGenerator random() {
         return random;
+    }
+
+    @Override
+    public Bytes secret(int size) {
+        byte[] secret = new byte[size];
+        random.nextBytes(secret);
+        return Bytes.wrap(secret);
     }
 
     @Override

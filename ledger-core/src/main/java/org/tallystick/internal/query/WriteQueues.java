@@ -1,0 +1,243 @@
+package org.tallystick.internal.query;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.tallystick.api.Rejection;
+import org.tallystick.api.SubmitException;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.contract.store.StoreRecords;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.support.internal.Throwables;
+
+/**
+ * Orders and batches the writes to logs and key-value stores, with one queue for each account and name. A write to an idle queue
+ * leaves at once. Writes that arrive while a {@link WriteRound} is in flight form the next one.
+ *
+ * <p>Invariant: a queue starts a round only when no earlier round can still execute a write, so writes take effect in the order
+ * of their arrival. Thread-safe.
+ */
+final class WriteQueues {
+    /** The memory for the waiting writes of one queue. */
+    static final long MAX_WAITING_BYTES = 32 << 20;
+
+    /** The estimated memory of a waiting write besides its encoding. */
+    private static final int BYTES_PER_WRITE = 300;
+
+    /** With full batches, a round fills two blocks of the default size. */
+    private static final int MAX_BATCHES_PER_ROUND = 32;
+
+    /** What a transaction needs besides its writes, with a few signatures. */
+    private static final int TRANSACTION_OVERHEAD_BYTES = 1 << 10;
+
+    /** Identifies a queue. */
+    record Key(AccountId account, ContractId contract, String name) {}
+
+    /** A queue exists while it has a round in flight. Guarded by the enclosing object. */
+    private static final class Queue {
+        final Deque<QueuedWrite> waiting = new ArrayDeque<>();
+        long bytes;
+        int maxBatchSize = Short.MAX_VALUE; // halved if a batch is too large, and then raised by one for each round
+        boolean hasFailed; // whether its last round has; the failure may last, so only one batch follows
+
+        void addLast(QueuedWrite write) {
+            waiting.addLast(write);
+            bytes += BYTES_PER_WRITE + write.bytes;
+        }
+
+        void addFirst(QueuedWrite write) {
+            waiting.addFirst(write);
+            bytes += BYTES_PER_WRITE + write.bytes;
+        }
+
+        QueuedWrite removeFirst() {
+            bytes -= BYTES_PER_WRITE + waiting.getFirst().bytes;
+            return waiting.removeFirst();
+        }
+    }
+
+    private final SigningBackend backend;
+    private final RetryDelays retryDelays;
+    private final Map<Key, Queue> queues = new HashMap<>(); // guarded by this
+
+    WriteQueues(SigningBackend backend, RetryDelays retryDelays) {
+        this.backend = backend;
+        this.retryDelays = retryDelays;
+    }
+
+    /** Queues a write, and returns the future for the application. */
+    CompletableFuture<Object> add(Key key, QueuedWrite write) {
+        CompletableFuture<Object> result = retryDelays
+                .dispatcher()
+                .wrap(write.result, (future, reason) -> future.completeExceptionally(write.failureOnClose(reason)));
+        if (result.isDone()) {
+            return result; // closed
+        }
+        boolean wasIdle;
+        synchronized (this) {
+            wasIdle = !queues.containsKey(key);
+            Queue queue = queues.computeIfAbsent(key, unused -> new Queue());
+            if (queue.bytes >= MAX_WAITING_BYTES) {
+                SubmitException full = rejected(
+                        Rejection.Reason.SENDER_LIMIT,
+                        queue.waiting.size() + " writes to " + key.name() + " are waiting; await some of them first");
+                write.result.completeExceptionally(full);
+                return CompletableFuture.failedFuture(full);
+            }
+            queue.addLast(write);
+        }
+        if (wasIdle) {
+            startRound(key);
+        }
+        return result;
+    }
+
+    private void startRound(Key key) {
+        // Completed through the callback queue, behind the results: the writes that their callbacks make join the next round.
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        try {
+            List<List<QueuedWrite>> groups = takeRound(key);
+            if (groups.isEmpty()) {
+                return;
+            }
+            var unused = retryDelays
+                    .dispatcher()
+                    .wrap(ended, CompletableFuture::completeExceptionally)
+                    .whenComplete((none, closed) -> {
+                        if (closed == null) {
+                            startRound(key);
+                        } else {
+                            discard(key, closed);
+                        }
+                    });
+            send(key, groups, ended);
+        } catch (RuntimeException e) { // the node is closed
+            discard(key, e);
+        }
+    }
+
+    private void send(Key key, List<List<QueuedWrite>> groups, CompletableFuture<Void> ended) {
+        var unused = CompletableFuture.completedFuture(groups)
+                .thenCompose(all -> new WriteRound(all.get(0).get(0).client, batchesOf(all)).send())
+                .whenComplete((result, failure) -> {
+                    if (failure == null) {
+                        onRoundEnd(key, groups.get(0).size(), result);
+                    } else {
+                        groups.forEach(group ->
+                                group.forEach(write -> write.result.completeExceptionally(Throwables.unwrap(failure))));
+                    }
+                    ended.complete(null);
+                });
+    }
+
+    /** Takes the writes of the next round, grouped by transaction. Removes the queue if there are none. */
+    private List<List<QueuedWrite>> takeRound(Key key) {
+        long now = backend.now();
+        int maxBytes = Math.min(
+                StoreRecords.MAX_BATCH_BYTES, backend.parameters().maxTransactionBytes() - TRANSACTION_OVERHEAD_BYTES);
+        List<List<QueuedWrite>> groups = new ArrayList<>();
+        synchronized (this) {
+            Queue queue = queues.get(key);
+            while (!queue.waiting.isEmpty() && queue.waiting.getFirst().validUntil < now) {
+                queue.removeFirst()
+                        .result
+                        .completeExceptionally(rejected(
+                                Rejection.Reason.EXPIRED, "it expired behind earlier writes to " + key.name()));
+            }
+            QueuedWrite first = queue.waiting.peekFirst();
+            if (first == null) {
+                queues.remove(key);
+            } else if (!canJoin(first, first, key, maxBytes)) {
+                groups.add(List.of(queue.removeFirst()));
+            } else {
+                // With fees, a batch's resource limit comes from a dry run, which needs the state after its predecessors.
+                int maxGroups = queue.hasFailed || first.client.fees().isPresent() ? 1 : MAX_BATCHES_PER_ROUND;
+                while (groups.size() < maxGroups && canJoin(first, queue.waiting.peekFirst(), key, maxBytes)) {
+                    groups.add(takeGroup(queue, first, key, maxBytes));
+                }
+            }
+        }
+        return groups;
+    }
+
+    private static List<QueuedWrite> takeGroup(Queue queue, QueuedWrite first, Key key, int maxBytes) {
+        int maxSize = Math.min(queue.maxBatchSize, StoreBatch.maxSize(first.call));
+        List<QueuedWrite> group = new ArrayList<>();
+        int freeBytes = maxBytes;
+        while (group.size() < maxSize && canJoin(first, queue.waiting.peekFirst(), key, freeBytes)) {
+            freeBytes -= queue.waiting.getFirst().bytes;
+            group.add(queue.removeFirst());
+        }
+        return group;
+    }
+
+    /** Writes share a round only if their clients have the same signers, fee settings and validity. */
+    private static boolean canJoin(QueuedWrite first, QueuedWrite next, Key key, int freeBytes) {
+        return next != null
+                && next.bytes <= freeBytes
+                && StoreBatch.nameIn(next.call).filter(key.name()::equals).isPresent()
+                && Objects.equals(first.client, next.client);
+    }
+
+    private List<StoreBatch> batchesOf(List<List<QueuedWrite>> groups) {
+        if (groups.size() == 1 && groups.get(0).size() == 1) {
+            return List.of(StoreBatch.alone(groups.get(0).get(0)));
+        }
+        List<StoreBatch> batches = new ArrayList<>();
+        Optional<Bytes> previous = Optional.empty();
+        for (List<QueuedWrite> group : groups) {
+            Bytes nonce = retryDelays.runtime().secret(StoreRecords.NONCE_SIZE);
+            batches.add(StoreBatch.combine(group, nonce, previous));
+            previous = Optional.of(nonce);
+        }
+        return batches;
+    }
+
+    private synchronized void onRoundEnd(Key key, int firstBatchSize, WriteRound.Result result) {
+        Queue queue = queues.get(key);
+        if (queue == null) {
+            return; // closed
+        }
+        for (int i = result.toResend().size() - 1; i >= 0; i--) {
+            queue.addFirst(result.toResend().get(i));
+        }
+        queue.hasFailed = result.status() != WriteRound.Status.SUCCEEDED;
+        if (result.status() == WriteRound.Status.SUCCEEDED) {
+            queue.maxBatchSize = Math.min(queue.maxBatchSize + 1, Short.MAX_VALUE);
+        } else if (result.status() == WriteRound.Status.TOO_LARGE) {
+            queue.maxBatchSize = Math.max(1, firstBatchSize / 2);
+        } else if (result.status() == WriteRound.Status.UNKNOWN) {
+            failAll(
+                    queue,
+                    rejected(
+                            Rejection.Reason.SEQUENCE_TOO_HIGH,
+                            "it was not sent, since the outcome of an earlier write to " + key.name() + " is unknown"));
+        }
+    }
+
+    private synchronized void discard(Key key, Throwable failure) {
+        Queue queue = queues.remove(key);
+        if (queue != null) {
+            failAll(queue, Throwables.unwrap(failure));
+        }
+    }
+
+    /** Safe under the lock: the application's callbacks run on other threads. */
+    private static void failAll(Queue queue, Throwable failure) {
+        while (!queue.waiting.isEmpty()) {
+            queue.removeFirst().result.completeExceptionally(failure);
+        }
+    }
+
+    private static SubmitException rejected(Rejection.Reason reason, String message) {
+        return new SubmitException(new SubmitResult.Rejected(new Rejection(reason, message)));
+    }
+}
