@@ -1,5 +1,6 @@
 package org.tallystick.examples.documents;
 
+import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -48,6 +49,7 @@ class StoresGuideTest {
         Bytes proof;
         try (var ledger = Tallystick.open(directory)) {
             keysAreSetAndListed(ledger);
+            manyEntriesAreAppended(ledger.log("import"), List.of("a", "b", "c"));
             PrivateKey key = PrivateKey.generate(new SecureRandom());
             AccountId partner = ledger.account(key).id();
             AppendOnlyLog log = ledger.log("audit");
@@ -75,6 +77,12 @@ class StoresGuideTest {
         assertThat(fruit).extracting(KeyValue::text).containsExactly("125");
         assertThat(ledger.log(ledger.account().id() + "/audit").append("mine").join())
                 .isZero();
+    }
+
+    private static void manyEntriesAreAppended(AppendOnlyLog log, List<String> lines) {
+        List<CompletableFuture<Long>> appends = lines.stream().map(log::append).toList();
+        appends.forEach(CompletableFuture::join);
+        assertThat(log.read(0, 9).join().entries()).extracting(LogEntry::text).isEqualTo(lines);
     }
 
     private static long appendAs(LedgerClient client, PrivateKey key) {

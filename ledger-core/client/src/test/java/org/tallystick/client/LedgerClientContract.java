@@ -454,8 +454,31 @@ abstract class LedgerClientContract {
         log.append("second").join();
 
         assertThat(entries.take()).isEqualTo(log.get(1).join().orElseThrow());
-        assertThat(log.prove(1).join()).isNotNull();
+        assertThat(log.prove(1).join().verify(client.lightClient()).text()).isEqualTo("second");
         subscription.close();
+    }
+
+    @Test
+    void writesOfOneThreadKeepTheirOrderAndEachHasItsOwnResult() {
+        AppendOnlyLog log = client.log("ordered").as(account);
+        KeyValueStore store = client.keyValueStore("ordered").as(account);
+        String padding = "x".repeat(500);
+
+        List<CompletableFuture<Long>> appends = LongStream.range(0, 1_000)
+                .mapToObj(i -> log.append(i + padding))
+                .toList();
+        CompletableFuture<Boolean> stale = log.compareAndAppend(0, "stale");
+        CompletableFuture<Boolean> current = log.compareAndAppend(1_000, "current");
+        List<CompletableFuture<Long>> puts = LongStream.range(0, 10)
+                .mapToObj(i -> store.put("key", "value " + i))
+                .toList();
+
+        assertThat(appends.stream().map(CompletableFuture::join))
+                .isEqualTo(LongStream.range(0, 1_000).boxed().toList());
+        assertThat(List.of(stale.join(), current.join())).containsExactly(false, true);
+        puts.forEach(CompletableFuture::join);
+        assertThat(store.get("key").join().orElseThrow().text()).isEqualTo("value 9");
+        assertThat(log.prove(777).join().verify(client.lightClient()).text()).isEqualTo(777 + padding);
     }
 
     @Test

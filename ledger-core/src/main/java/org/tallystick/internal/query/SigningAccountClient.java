@@ -1,5 +1,6 @@
 package org.tallystick.internal.query;
 
+import org.tallystick.model.PublicKey;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.LogContract;
 import java.time.Duration;
@@ -157,6 +158,17 @@ public record SigningAccountClient(
         }
         QueuedWrite write = new QueuedWrite(this, call, encode(call).size(), lanes.validUntil(validity));
         return (CompletableFuture<R>) lanes.writeQueues().add(new WriteQueues.Key(id, contract, name), write);
+    }
+
+    /** Whether another client of this account has the same keys, fee settings and validity, so that its calls can be signed here. */
+    boolean signsLike(SigningAccountClient other) {
+        return validity.equals(other.validity)
+                && fees.equals(other.fees)
+                && (signers.equals(other.signers) || publicKeys().equals(other.publicKeys()));
+    }
+
+    private List<PublicKey> publicKeys() {
+        return signers.stream().map(Signer::publicKey).toList();
     }
 
     /** Signs calls with consecutive sequence numbers. On a ledger with fees there must be only one. */

@@ -6,7 +6,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.Rejection;
@@ -179,12 +178,11 @@ final class WriteQueues {
         return group;
     }
 
-    /** Writes share a round only if their clients have the same signers, fee settings and validity. */
     private static boolean canJoin(QueuedWrite first, QueuedWrite next, Key key, int freeBytes) {
         return next != null
                 && next.bytes <= freeBytes
                 && StoreBatch.nameIn(next.call).filter(key.name()::equals).isPresent()
-                && Objects.equals(first.client, next.client);
+                && first.client.signsLike(next.client);
     }
 
     private List<StoreBatch> batchesOf(List<List<QueuedWrite>> groups) {

@@ -1,5 +1,10 @@
 package org.tallystick.api;
 
+import org.tallystick.contract.store.LogContract.EntryPath;
+import org.tallystick.contract.store.LogContract.NewEntry;
+import org.tallystick.contract.store.LogContract.AppendAll;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -200,33 +205,138 @@ class StoresTest {
     }
 
     @Test
+    void writesThatArriveTogetherKeepTheirOrderAndShareTransactions() {
+        // A new handle and account client for each write, as a request handler has.
+        List<CompletableFuture<Long>> appends = LongStream.range(0, 3_000)
+                .mapToObj(i -> ledger.log("audit")
+                        .as(ledger.account(MockSigner.numbered(1)))
+                        .append("entry " + i))
+                .toList();
+        List<CompletableFuture<Long>> puts = LongStream.range(0, 300)
+                .mapToObj(i -> store.put("key", "value " + i))
+                .toList();
+
+        assertThat(appends.stream().map(CompletableFuture::join))
+                .isEqualTo(LongStream.range(0, 3_000).boxed().toList());
+        assertThat(puts.stream().map(CompletableFuture::join))
+                .isEqualTo(LongStream.rangeClosed(1, 300).boxed().toList());
+        assertThat(store.get("key").join().orElseThrow().text()).isEqualTo("value 299");
+        List<LogEntry> entries = new CopyOnWriteArrayList<>();
+        try (Subscription subscription = log.subscribe(0, entries::add)) {
+            await().atMost(WAIT).until(() -> entries.size() == 3_000 || subscription.ended().isDone());
+        }
+        assertThat(entries).hasSize(3_000).allMatch(entry -> entry.text().equals("entry " + entry.index()));
+        assertThat(entries.stream().map(LogEntry::transaction).distinct()).hasSizeLessThan(1_500);
+    }
+
+    @Test
+    void aCallbackMayWaitForAnotherWriteOfItsLog() {
+        List<CompletableFuture<Long>> appends =
+                LongStream.range(0, 10).mapToObj(i -> log.append("entry")).toList();
+
+        CompletableFuture<Long> nested = appends.get(1).thenApply(index -> {
+            appends.get(9).join();
+            return log.append("last").join();
+        });
+
+        assertThat(nested).succeedsWithin(WAIT).isEqualTo(10L);
+    }
+
+    @Test
+    void aChangeOfAccessKeepsItsPlaceAmongTheWrites() {
+        List<CompletableFuture<Long>> before =
+                LongStream.range(0, 50).mapToObj(i -> log.append("mine")).toList();
+        CompletableFuture<Void> transfer = log.transferTo(bob.id());
+        List<CompletableFuture<Long>> after =
+                LongStream.range(0, 50).mapToObj(i -> log.append("too late")).toList();
+
+        before.forEach(CompletableFuture::join);
+        transfer.join();
+        after.forEach(write -> assertReverts(write, "NotAWriter"));
+    }
+
+    private void appendAsOneSegment(String... texts) {
+        List<NewEntry> entries = Stream.of(texts)
+                .map(text -> new NewEntry(Content.of(text), Optional.empty()))
+                .toList();
+        alice.call(new AppendAll("audit", entries, Bytes.utf8("sixteen bytes..."), Optional.empty()))
+                .join();
+    }
+
+    @Test
+    void aSubscriberThatStartsInsideASegmentGetsItsRest() {
+        List<String> seen = new CopyOnWriteArrayList<>();
+        try (Subscription subscription = log.subscribe(2, entry -> seen.add(entry.text()))) {
+            log.append("a").join();
+            appendAsOneSegment("b", "c", "d");
+            await().atMost(WAIT).until(() -> seen.size() == 2 || subscription.ended().isDone());
+        }
+        assertThat(seen).containsExactly("c", "d");
+    }
+
+    @Test
+    void theHistoryOfASegmentHasItsContent() {
+        appendAsOneSegment("a", "b");
+
+        KeyHistory<LogContract.Entries> history = ledger.history(
+                        new LogContract().entries(), new LogContract.Position("audit", 0))
+                .join();
+
+        assertThat(history.changes())
+                .singleElement()
+                .satisfies(change -> assertThat(change.value().orElseThrow().contents())
+                        .containsExactly(Content.of("a"), Content.of("b")));
+    }
+
+    @Test
     void aProofBindsTheLogTheIndexTheContentAndTheLedger() throws Exception {
-        log.append("zero").join();
-        log.append("one").join();
-        Bytes file = log.prove(0).join().toBytes();
-        LogEntry entry = log.get(0).join().orElseThrow();
+        log.append("alone").join();
+        appendAsOneSegment("disclosed", "secret one", "secret two");
+        ledger.log("other").as(alice).append("elsewhere").join();
         LightClient verifier = verifierOf(ledger);
-        assertThatThrownBy(log.prove(2)::join).hasMessageContaining("there is no entry 2 in the log audit");
-        Claim.Held other = (Claim.Held) log.prove(1).join().proof().claims().get(0);
+        for (long index = 0; index < 4; index++) {
+            assertThat(log.prove(index).join().verify(verifier))
+                    .isEqualTo(log.get(index).join().orElseThrow());
+        }
+        assertThatThrownBy(log.prove(4)::join).hasMessageContaining("there is no entry 4 in the log audit");
+        Bytes file = log.prove(1).join().toBytes();
+        Claim.Logged first = (Claim.Logged) log.prove(0).join().proof().claims().get(0);
         ledger.close();
 
-        assertThat(LogEntryProof.read("audit", 0, file).verify(verifier)).isEqualTo(entry);
-        assertThatThrownBy(() -> LogEntryProof.read("audit", 1, file)).hasMessageContaining("not about entry 1");
-        assertThatThrownBy(() -> LogEntryProof.read("other", 0, file)).hasMessageContaining("not about entry 0");
+        assertThat(LogEntryProof.read("audit", 1, file).verify(verifier).text()).isEqualTo("disclosed");
+        assertThat(file.toHex())
+                .doesNotContain(Bytes.utf8("secret").toHex(), Bytes.utf8("sixteen").toHex());
+        assertThatThrownBy(() -> LogEntryProof.read("audit", 2, file)).hasMessageContaining("not about entry 2");
+        assertThatThrownBy(() -> LogEntryProof.read("other", 1, file)).hasMessageContaining("not about entry 1");
         Proof real = Proof.read(file);
-        Claim.Held held = (Claim.Held) real.claims().get(0);
-        for (Claim.Held source : List.of(held, other)) {
-            Claim swapped = new Claim.Held(held.space(), held.key(), other.value(), source.proof());
+        for (Claim.Logged forgery : forgeriesOf((Claim.Logged) real.claims().get(0), first)) {
             Proof forged =
-                    new Proof(real.steps(), real.attested(), real.certificate(), real.ancestor(), List.of(swapped));
-            assertThatThrownBy(() -> LogEntryProof.of("audit", 0, forged).verify(verifier))
+                    new Proof(real.steps(), real.attested(), real.certificate(), real.ancestor(), List.of(forgery));
+            assertThatThrownBy(() -> LogEntryProof.of(forgery.log(), forgery.index(), forged)
+                            .verify(verifier))
                     .isInstanceOf(LedgerException.class)
                     .hasMessageContaining("BAD_CLAIM");
         }
         try (Ledger another = new SoloLedger().open()) {
-            assertThatThrownBy(() -> LogEntryProof.read("audit", 0, file).verify(verifierOf(another)))
+            assertThatThrownBy(() -> LogEntryProof.read("audit", 1, file).verify(verifierOf(another)))
                     .hasMessageContaining("OTHER_LEDGER");
         }
+    }
+
+    private static List<Claim.Logged> forgeriesOf(Claim.Logged real, Claim.Logged other) {
+        EntryPath path = real.path();
+        Claim.Held row = real.segment();
+        Function<Content, EntryPath> with = content -> new EntryPath(1, content, path.salt(), path.siblings());
+        EntryPath otherPath = new EntryPath(1, other.path().content(), other.path().salt(), List.of());
+        Claim.Held otherRow = new Claim.Held(row.space(), row.key(), other.segment().value(), row.proof());
+        return List.of(
+                new Claim.Logged("audit", 1, with.apply(Content.of("changed")), row),
+                new Claim.Logged("audit", 1, with.apply(Content.of(Bytes.utf8("disclosed"))), row),
+                new Claim.Logged("audit", 0, path, row),
+                new Claim.Logged("audit", 2, path, row),
+                new Claim.Logged("other", 1, path, row),
+                new Claim.Logged("audit", 1, other.path(), other.segment()),
+                new Claim.Logged("audit", 0, otherPath, otherRow));
     }
 
     @Test

@@ -1,5 +1,21 @@
 package org.tallystick.contract.store;
 
+import java.util.Random;
+import java.util.Collections;
+import java.time.Instant;
+import org.tallystick.contract.store.StoreRecords.OutOfOrder;
+import org.tallystick.contract.access.AccessContract.Stopped;
+import org.tallystick.contract.access.AccessContract.Halt;
+import org.tallystick.contract.access.AccessContract.Veto;
+import org.tallystick.contract.access.AccessContract.Stop;
+import org.tallystick.contract.store.KeyValueContract.OtherOwner;
+import org.tallystick.contract.store.KeyValueContract.OtherVersion;
+import org.tallystick.contract.store.KeyValueContract.Written;
+import org.tallystick.contract.store.KeyValueContract.Write;
+import org.tallystick.contract.store.KeyValueContract.WriteAll;
+import org.tallystick.contract.store.LogContract.Indexes;
+import org.tallystick.contract.store.LogContract.NewEntry;
+import org.tallystick.contract.store.LogContract.AppendAll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -46,6 +62,156 @@ class StoreContractsTest {
 
     private static Put compareAndSet(String key, long version) {
         return new Put("s", key, Content.of("v"), Optional.of(version));
+    }
+
+    private static Bytes nonce(int number) {
+        return ContractTestHarness.hashOf(number).toBytes().slice(0, StoreRecords.NONCE_SIZE);
+    }
+
+    private static NewEntry entry(String text, Long expectedIndex) {
+        return new NewEntry(Content.of(text), Optional.ofNullable(expectedIndex));
+    }
+
+    private static AppendAll appendAll(List<NewEntry> entries) {
+        return new AppendAll("l", entries, nonce(0), Optional.empty());
+    }
+
+    private static WriteAll writeAll(Write... writes) {
+        return new WriteAll("s", List.of(writes), nonce(0), Optional.empty());
+    }
+
+    private static Write write(String key, String text, Long expectedVersion) {
+        return new Write(key, Optional.ofNullable(text).map(Content::of), Optional.ofNullable(expectedVersion));
+    }
+
+    @Test
+    void aFailedConditionSkipsOnlyItsEntry() throws ContractRevert {
+        harness.call(alice, new Append("l", "a"));
+
+        Indexes indexes =
+                harness.call(alice, appendAll(List.of(entry("x", 0L), entry("b", 1L), entry("y", 1L), entry("c", null))));
+
+        assertThat(indexes).isEqualTo(new Indexes(1, List.of(0, 2)));
+        assertThat(harness.events()).containsExactly(new LogContract.Appended("l", 1, 2, alice));
+        assertThat(harness.query(new Read("l", 0, 9)).entries())
+                .extracting(LogEntry::text)
+                .containsExactly("a", "b", "c");
+        assertReverts(bob, appendAll(List.of(entry("z", null))), new NotAWriter("l", bob, alice));
+    }
+
+    @Test
+    void eachWriteOfABatchHasItsOwnResult() throws ContractRevert {
+        harness.call(alice, new KeyValueContract.SetOpen("s", true));
+        harness.call(bob, new Put("s", "bobs", "v"));
+
+        WriteAll batch = writeAll(
+                write("k", "1", 0L),
+                write("k", "2", 0L),
+                write("bobs", "3", null),
+                write("none", null, null),
+                write("k", null, 2L),
+                write("k", "4", null));
+
+        assertThat(harness.call(alice, batch).results())
+                .containsExactly(
+                        new Written(2),
+                        new OtherVersion(2),
+                        new OtherOwner(bob),
+                        new Written(0),
+                        new Written(3),
+                        new Written(4));
+        assertThat(harness.events()).hasSize(3);
+        assertThat(harness.call(alice, new Put("s", "k", "5"))).isEqualTo(5);
+    }
+
+    @Test
+    void aBatchThatChangesNothingClaimsNoName() throws ContractRevert {
+        harness.call(bob, appendAll(List.of(entry("x", 7L))));
+        harness.call(bob, writeAll(write("k", null, null), write("k", "v", 7L)));
+        assertThat(harness.query(new LogContract.AccessTo("l"))).isEmpty();
+        assertThat(harness.query(new KeyValueContract.AccessTo("s"))).isEmpty();
+
+        harness.call(alice, appendAll(List.of(entry("x", null))));
+        harness.call(alice, writeAll(write("k", "v", null)));
+        assertReverts(bob, new Append("l", "y"), new NotAWriter("l", bob, alice));
+        assertReverts(bob, writeAll(write("j", "v", null)), new NotAWriter("s", bob, alice));
+    }
+
+    @Test
+    void aBatchSucceedsOnlyDirectlyAfterTheOneThatItNames() throws ContractRevert {
+        List<NewEntry> entries = List.of(entry("x", null));
+        AppendAll second = new AppendAll("l", entries, nonce(2), Optional.of(nonce(1)));
+        assertReverts(alice, second, new OutOfOrder("l"));
+
+        harness.call(alice, new AppendAll("l", entries, nonce(1), Optional.empty()));
+        harness.call(alice, new SetOpen("l", true));
+        harness.call(bob, appendAll(entries));
+        harness.call(alice, second);
+
+        assertReverts(alice, second, new OutOfOrder("l"));
+        assertReverts(
+                alice,
+                new WriteAll("s", List.of(write("k", "v", null)), nonce(3), Optional.of(nonce(2))),
+                new OutOfOrder("s"));
+    }
+
+    @Test
+    void pausingAWriteAlsoPausesTheBatchesThatContainOne() throws ContractRevert {
+        Instant until = harness.now().plusSeconds(3_600);
+        harness.decide(
+                new Stop(new Veto("log", ""), new Halt("Append", "leak", until)),
+                new Stop(new Veto("kv", ""), new Halt("Delete", "leak", until)));
+
+        assertReverts(alice, appendAll(List.of(entry("x", null))), new Stopped("leak", until));
+        assertReverts(alice, writeAll(write("k", "v", null), write("k", null, null)), new Stopped("leak", until));
+        harness.call(alice, writeAll(write("k", "v", null)));
+    }
+
+    @Test
+    void theLargestBatchesFitAndLargerOnesAreExplained() throws ContractRevert {
+        int size = StoreRecords.MAX_BATCH_BYTES / LogContract.MAX_BATCH_SIZE;
+        List<NewEntry> full = Collections.nCopies(LogContract.MAX_BATCH_SIZE, entry("x".repeat(size), null));
+        harness.call(alice, appendAll(full));
+        harness.call(alice, appendAll(Collections.nCopies(LogContract.MAX_BATCH_SIZE, entry("", 0L))));
+        harness.call(
+                alice,
+                writeAll(IntStream.range(0, KeyValueContract.MAX_BATCH_SIZE)
+                        .mapToObj(i -> write("k".repeat(120) + i, "x".repeat(4 * size), null))
+                        .toArray(Write[]::new)));
+
+        for (List<NewEntry> entries : List.of(
+                List.<NewEntry>of(),
+                Collections.nCopies(LogContract.MAX_BATCH_SIZE + 1, entry("", null)),
+                Collections.nCopies(2, entry("é".repeat(StoreRecords.MAX_BATCH_BYTES / 4 + 1), null)))) {
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> appendAll(entries))
+                    .withMessageContaining("1 to 256 writes with at most 62000 bytes");
+        }
+    }
+
+    @Test
+    void everyEntryIsFoundAmongSegmentsOfRandomSizes() throws ContractRevert {
+        long seed = 87;
+        Random random = new Random(seed);
+        int size = 0;
+        for (int segment = 0; segment < 25; segment++) {
+            int count = random.nextBoolean() ? 1 : 1 + random.nextInt(12);
+            harness.call(
+                    alice,
+                    appendAll(IntStream.range(size, size + count)
+                            .mapToObj(i -> entry("entry " + i, null))
+                            .toList()));
+            size += count;
+        }
+
+        for (int from = 0; from < size; from++) {
+            assertThat(harness.query(new Read("l", from, 7)).entries())
+                    .as("seed %d", seed)
+                    .extracting(entry -> entry.index() + ": " + entry.text())
+                    .isEqualTo(IntStream.range(from, Math.min(from + 7, size))
+                            .mapToObj(i -> i + ": entry " + i)
+                            .toList());
+        }
     }
 
     @Test
