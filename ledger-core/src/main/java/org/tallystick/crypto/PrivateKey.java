@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bouncycastle.crypto.CryptoServicesRegistrar;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
+import org.jspecify.annotations.Nullable;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
@@ -32,6 +33,7 @@ public final class PrivateKey implements Signer {
     private final byte[] seed;
     private final byte[] encodedPublicKey;
     private final PublicKey publicKey;
+    private volatile @Nullable Signer fastestSigner; // cached, since creating one costs several signatures
 
     private PrivateKey(byte[] ownedSeed) {
         this.seed = ownedSeed;
@@ -72,6 +74,16 @@ public final class PrivateKey implements Signer {
         // cannot supply it.
         Ed25519.sign(seed, 0, encodedPublicKey, 0, message, 0, message.length, signature, 0);
         return Bytes.wrap(signature);
+    }
+
+    /** Returns a native signer, or this key if there is none. Concurrent first calls may each create one. */
+    Signer fastestSigner() {
+        Signer signer = fastestSigner;
+        if (signer == null) {
+            signer = NativeSigner.orKey(this);
+            fastestSigner = signer;
+        }
+        return signer;
     }
 
     /** A copy of the secret seed, which the caller should overwrite after use. */

@@ -1,6 +1,7 @@
 package org.tallystick.crypto;
 
 import org.tallystick.model.LedgerException;
+import org.tallystick.support.Experimental;
 
 /** Selects the implementation for signing and verification. Results are identical; only the speed differs. */
 public enum SignatureProvider {
@@ -34,15 +35,22 @@ public enum SignatureProvider {
 
     /**
      * Creates a thread-safe signer whose signatures are identical to the key's own. Except for {@link #PORTABLE}, the native
-     * provider is loaded eagerly, and holds the secret in its own memory for the signer's lifetime.
+     * provider is loaded eagerly, and holds the secret in its own memory for the key's lifetime.
      *
      * @throws LedgerException when it is {@link #NATIVE} and that is unavailable or does not work
      */
     public Signer signer(PrivateKey key) {
         return switch (this) {
             case PORTABLE -> key;
-            case NATIVE -> NativeSigner.of(key, NativeProvider.load());
-            case AUTO -> NativeSigner.orKey(key);
+            case NATIVE ->
+                key.fastestSigner() instanceof NativeSigner ready ? ready : NativeSigner.of(key, NativeProvider.load());
+            case AUTO -> key.fastestSigner();
         };
+    }
+
+    /** Whether a signer is a {@link PrivateKey}, or a result of {@link #signer}. Its signatures are always valid. */
+    @Experimental
+    public static boolean isInMemory(Signer signer) {
+        return signer instanceof PrivateKey || signer instanceof NativeSigner;
     }
 }

@@ -309,7 +309,7 @@ public final class LedgerBuilder {
         return this;
     }
 
-    /** Sets the implementation that verifies signatures and signs votes. Defaults to {@link SignatureProvider#AUTO}. */
+    /** Sets the implementation that verifies signatures, and signs votes and calls. Defaults to {@link SignatureProvider#AUTO}. */
     public LedgerBuilder signatures(SignatureProvider value) {
         signatures = Objects.requireNonNull(value, "signatures");
         return this;

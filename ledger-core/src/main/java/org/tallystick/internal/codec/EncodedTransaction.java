@@ -27,9 +27,13 @@ public record EncodedTransaction(SignedTransaction transaction, Hash id, Hash le
 
     /** Encodes a transaction, as {@link TransactionCodec#encode} does. */
     public static EncodedTransaction of(SignedTransaction transaction) {
-        Bytes bytes = TransactionCodec.encode(transaction);
+        return of(transaction, TransactionCodec.id(transaction.body()), TransactionCodec.encode(transaction));
+    }
+
+    /** Adds the leaf hash to a transaction whose id and encoding the caller has computed. */
+    public static EncodedTransaction of(SignedTransaction transaction, Hash id, Bytes bytes) {
         Hash leaf = TransactionDecoder.leafOf(bytes, Sha256.digest(), new byte[Hash.SIZE]);
-        return new EncodedTransaction(transaction, TransactionCodec.id(transaction.body()), leaf, bytes);
+        return new EncodedTransaction(transaction, id, leaf, bytes);
     }
 
     /** Decodes a transaction, as {@link TransactionCodec#decode} does. */

@@ -22,7 +22,8 @@ import org.tallystick.spi.storage.StorageException;
  * <ol>
  *   <li>On the caller's thread: the ledger's {@link AdmissionFilter}, {@link Backpressure}, and the stateless checks of the
  *       {@link TransactionValidator}.
- *   <li>On a worker thread: signature verification, after a wait in the {@link VerificationQueue}.
+ *   <li>On a worker thread: signature verification, after a wait in the {@link VerificationQueue}. It is skipped for
+ *       a {@link LocallySigned} transaction.
  *   <li>On the same worker: the stateful checks of the {@link Mempool}, and the broadcast to the validators.
  * </ol>
  *
@@ -63,9 +64,11 @@ public final class TransactionAdmission {
      * Submits a transaction. May read the store, but does not wait for other threads.
      *
      * @param client the client for which the application relays it; empty for the application's own
+     * @param signedHere what this process has signed with the same lane and sequence number
      * @return completes when the transaction is rejected, final or dropped, or when this node can no longer tell
      */
-    public CompletableFuture<SubmitResult> submit(SignedTransaction signed, Optional<String> client) {
+    public CompletableFuture<SubmitResult> submit(
+            SignedTransaction signed, Optional<String> client, Optional<LocallySigned> signedHere) {
         if (!isRunning()) {
             return unavailable(notRunning());
         }
@@ -82,9 +85,14 @@ public final class TransactionAdmission {
         if (backpressure.isOverloaded(submission.payer(), submission.body(), submission.source())) {
             return shed(submission);
         }
-        EncodedTransaction transaction = EncodedTransaction.of(signed);
+        Optional<EncodedTransaction> recognised = signedHere.flatMap(local -> local.recognise(signed));
+        EncodedTransaction transaction = recognised.orElseGet(() -> EncodedTransaction.of(signed));
         Optional<Rejection> malformed = validator.checkEnvelope(transaction);
-        return malformed.isPresent() ? tracker.rejected(malformed.get()) : enqueue(submission, transaction);
+        if (malformed.isPresent()) {
+            return tracker.rejected(malformed.get());
+        }
+        recognised.ifPresent(validator::skipVerification);
+        return enqueue(submission, transaction);
     }
 
     private CompletableFuture<SubmitResult> shed(Submission submission) {

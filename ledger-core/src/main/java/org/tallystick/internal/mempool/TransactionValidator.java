@@ -249,6 +249,11 @@ public final class TransactionValidator {
         return valid;
     }
 
+    /** Caches the signatures of a {@link LocallySigned} transaction as valid. It must have passed {@link #checkEnvelope}. */
+    void skipVerification(EncodedTransaction transaction) {
+        signatureCache.add(transaction.leaf());
+    }
+
     /** The sender and the sponsor sign different messages, so neither signature can be used in the other role. */
     private void addChecks(EncodedTransaction transaction, List<SignatureCheck> checks) {
         SignedTransaction signed = transaction.transaction();

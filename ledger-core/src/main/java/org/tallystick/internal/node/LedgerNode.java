@@ -26,7 +26,9 @@ import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.ConfigCodec;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.mempool.LocallySigned;
 import org.tallystick.internal.query.AccountLanes;
 import org.tallystick.internal.query.FeePolicy;
 import org.tallystick.internal.query.NodeSigningBackend;
@@ -109,9 +111,10 @@ final class LedgerNode implements Ledger {
     }
 
     /** Submits a transaction, and returns a future that completes as {@code Indeterminate} if these parts shut down first. */
-    private static CompletableFuture<SubmitResult> submitTo(
+    private CompletableFuture<SubmitResult> submitTo(
             NodeParts parts, SignedTransaction transaction, Optional<String> client) {
-        CompletableFuture<SubmitResult> pending = parts.admission().submit(transaction, client);
+        Optional<LocallySigned> signedHere = client.isEmpty() ? lanes.signedAt(transaction.body()) : Optional.empty();
+        CompletableFuture<SubmitResult> pending = parts.admission().submit(transaction, client, signedHere);
         BiConsumer<CompletableFuture<SubmitResult>, RuntimeException> onShutdown =
                 (response, reason) -> response.complete(
                         new SubmitResult.Indeterminate(TransactionCodec.id(transaction.body()), reason.getMessage()));
@@ -257,8 +260,12 @@ final class LedgerNode implements Ledger {
                 lanes,
                 supervisor.retryDelays(),
                 account,
-                signers,
+                signers.stream().map(this::withProvider).toList(),
                 genesis().economy().map(FeePolicy::of));
+    }
+
+    private Signer withProvider(Signer signer) {
+        return signer instanceof PrivateKey key ? supervisor.signatures().signer(key) : signer;
     }
 
     @Override

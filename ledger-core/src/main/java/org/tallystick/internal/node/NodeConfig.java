@@ -34,6 +34,7 @@ import org.tallystick.spi.transport.Transport;
  * @param engine the consensus engine; must match the genesis
  * @param contracts contracts that run from the class path: the built-in ones, and others only in tests
  * @param verifier the signature verifier
+ * @param signatures signs for the application's accounts
  * @param limits the mempool limits
  * @param syncLimits the settings for block and snapshot sync
  * @param runtime provides the node's clock and threads
@@ -50,6 +51,7 @@ public record NodeConfig(
         ConsensusEngine engine,
         List<Contract<?>> contracts,
         SignatureVerifier verifier,
+        SignatureProvider signatures,
         MempoolLimits limits,
         SyncLimits syncLimits,
         RuntimeFactory runtime,
@@ -84,6 +86,7 @@ public record NodeConfig(
                 engine,
                 contracts,
                 verifier,
+                SignatureProvider.PORTABLE,
                 limits,
                 syncLimits,
                 runtime,
@@ -116,6 +119,7 @@ public record NodeConfig(
                 engine,
                 host.builtInContracts(genesis, engine),
                 host.verifier(signatures),
+                signatures,
                 MempoolLimits.DEFAULT,
                 syncLimits,
                 runtimes,
@@ -135,6 +139,7 @@ public record NodeConfig(
                 engine,
                 contracts,
                 meter.counting(verifier),
+                signatures,
                 limits,
                 syncLimits,
                 runtime,

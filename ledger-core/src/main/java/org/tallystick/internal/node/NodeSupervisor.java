@@ -27,6 +27,7 @@ import org.tallystick.api.PruneResult;
 import org.tallystick.api.Retention;
 import org.tallystick.api.StoreCorruption;
 import org.tallystick.codec.GenesisCodec;
+import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.internal.chain.Backup;
 import org.tallystick.internal.chain.ConsumerCursors;
 import org.tallystick.internal.chain.FinalChain;
@@ -613,6 +614,10 @@ public final class NodeSupervisor {
     <T> CompletableFuture<T> read(Function<NodeParts, CompletableFuture<T>> request) {
         NodeParts running = node();
         return running.reads().submit(() -> request.apply(running));
+    }
+
+    SignatureProvider signatures() {
+        return config.signatures();
     }
 
     ConsensusEngine engine() {

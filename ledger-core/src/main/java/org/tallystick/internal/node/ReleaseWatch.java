@@ -260,7 +260,7 @@ final class ReleaseWatch {
                         Transaction body =
                                 ValidatorCalls.of(view, key.publicKey(), RegistryContract.ID, call, clock.now());
                         return CompletableFuture.supplyAsync(() -> TransactionCodec.sign(body, List.of(key)), thread)
-                                .thenCompose(signed -> admission.submit(signed, Optional.empty()))
+                                .thenCompose(signed -> admission.submit(signed, Optional.empty(), Optional.empty()))
                                 .thenApply(SubmitResult::resultOrThrow);
                     }
                 }

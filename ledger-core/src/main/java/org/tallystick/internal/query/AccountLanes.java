@@ -3,17 +3,23 @@ package org.tallystick.internal.query;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.crypto.Signer;
+import org.tallystick.internal.mempool.LocallySigned;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Fee;
+import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.support.internal.Throwables;
 
@@ -38,6 +44,7 @@ public final class AccountLanes {
         private final CompletableFuture<Slot> taken = new CompletableFuture<>();
         private final AccountId account;
         private final long validUntil;
+        private final Map<Long, LocallySigned> signed = new HashMap<>(2); // by sequence number; guarded by the lanes
         volatile int lane;
         volatile long sequence;
         private volatile boolean submitted; // if set, its outcome will be reported here
@@ -49,10 +56,35 @@ public final class AccountLanes {
         }
     }
 
-    private record Account(Map<Integer, Slot> lanes, Deque<Slot> waiting) {}
+    /** @param inUse the keys of {@code lanes} */
+    private record Account(Map<Integer, Slot> lanes, BitSet inUse, Deque<Slot> waiting) {
+        Account() {
+            this(new HashMap<>(), new BitSet(), new ArrayDeque<>());
+        }
+
+        /** Returns the first free lane of a range, which may wrap around; -1 if there is none. */
+        int freeLane(int first, int count, int maxLanes) {
+            int lane = inUse.nextClearBit(first);
+            if (lane < Math.min(first + count, maxLanes)) {
+                return lane;
+            }
+            int wrapped = inUse.nextClearBit(0);
+            return wrapped < first + count - maxLanes ? wrapped : -1;
+        }
+
+        /** Frees a slot's lane; false if it no longer holds it. */
+        boolean remove(Slot slot) {
+            boolean wasHeld = lanes.remove(slot.lane, slot);
+            if (wasHeld) {
+                inUse.clear(slot.lane);
+            }
+            return wasHeld;
+        }
+    }
 
     private final SigningBackend backend;
     private final RetryDelays retryDelays;
+    private final SubmissionQueues submissionQueues;
     private final Map<AccountId, Account> accounts = new HashMap<>(); // guarded by this; rounds run until it is empty
     private int firstLane; // guarded by this; see avoid
 
@@ -65,6 +97,7 @@ public final class AccountLanes {
     public AccountLanes(SigningBackend backend, RetryDelays retryDelays) {
         this.backend = backend;
         this.retryDelays = retryDelays;
+        this.submissionQueues = new SubmissionQueues(backend, retryDelays);
     }
 
     long now() {
@@ -100,7 +133,7 @@ public final class AccountLanes {
             if (first && ranges() > 1) {
                 probingUntil = now() + MAX_PROBING_MILLIS;
             }
-            Deque<Slot> waiting = accounts.computeIfAbsent(id, none -> new Account(new HashMap<>(), new ArrayDeque<>()))
+            Deque<Slot> waiting = accounts.computeIfAbsent(id, none -> new Account())
                     .waiting();
             if (waiting.size() >= MAX_WAITING) {
                 return CompletableFuture.failedFuture(rejected(Rejection.Reason.SENDER_LIMIT, TOO_MANY));
@@ -128,14 +161,16 @@ public final class AccountLanes {
             if (probingUntil > 0 && now() < probingUntil) {
                 limit = Math.min(limit, PROBING_LANES);
             }
-            for (int i = 0; account != null && i < limit && !account.waiting().isEmpty(); i++) {
-                int lane = (firstLane + i) % maxLanes;
-                if (!account.lanes().containsKey(lane)) {
-                    Slot slot = account.waiting().remove();
-                    slot.lane = lane;
-                    account.lanes().put(lane, slot);
-                    started.add(slot);
+            while (account != null && !account.waiting().isEmpty()) {
+                int lane = account.freeLane(firstLane % maxLanes, limit, maxLanes);
+                if (lane < 0) {
+                    break;
                 }
+                Slot slot = account.waiting().remove();
+                slot.lane = lane;
+                account.lanes().put(lane, slot);
+                account.inUse().set(lane);
+                started.add(slot);
             }
         }
         started.forEach(this::read);
@@ -192,20 +227,47 @@ public final class AccountLanes {
     void release(Slot slot) {
         synchronized (this) {
             Account account = accounts.get(slot.account);
-            if (account == null || !account.lanes().remove(slot.lane, slot)) {
+            if (account == null || !account.remove(slot)) {
                 return;
             }
         }
         assign(slot.account);
     }
 
+    /** Signs a transaction. If it is {@link LocallySigned}, it is remembered for as long as its lane is held. */
+    SignedTransaction sign(Transaction body, List<Signer> signers) {
+        LocallySigned signed = LocallySigned.sign(body, signers).orElse(null);
+        if (signed == null) {
+            return TransactionCodec.sign(body, signers);
+        }
+        synchronized (this) {
+            Slot slot = slotOf(body);
+            if (slot != null) {
+                slot.signed.put(body.sequence(), signed);
+            }
+        }
+        return signed.transaction();
+    }
+
+    /** Returns what was signed here with a transaction's lane and sequence number. It may be a different transaction. */
+    public synchronized Optional<LocallySigned> signedAt(Transaction body) {
+        Slot slot = slotOf(body);
+        return Optional.ofNullable(slot == null ? null : slot.signed.get(body.sequence()));
+    }
+
+    private synchronized Slot slotOf(Transaction body) {
+        Account account = accounts.get(body.sender());
+        return account == null ? null : account.lanes().get(body.lane());
+    }
+
+    /** Submits a transaction that holds a lane, and waits in order while the node has no capacity; see {@link SubmissionQueues}. */
+    CompletableFuture<SubmitResult> submit(SignedTransaction transaction) {
+        return submissionQueues.submit(transaction);
+    }
+
     /** Releases a transaction's lane when its submission settles it, regardless of which part of the application submitted it. */
     public CompletableFuture<SubmitResult> watch(Transaction body, CompletableFuture<SubmitResult> outcome) {
-        Slot slot;
-        synchronized (this) {
-            Account account = accounts.get(body.sender());
-            slot = account == null ? null : account.lanes().get(body.lane());
-        }
+        Slot slot = slotOf(body);
         if (slot == null || slot.sequence != body.sequence() || slot.validUntil != body.validUntil()) {
             return outcome;
         }
@@ -234,7 +296,11 @@ public final class AccountLanes {
         synchronized (this) {
             for (Account account : accounts.values()) {
                 account.waiting().removeIf(slot -> (closed || slot.validUntil < now) && ended.add(slot));
-                account.lanes().values().removeIf(slot -> (closed || slot.validUntil < now) && ended.add(slot));
+                for (Slot slot : List.copyOf(account.lanes().values())) {
+                    if ((closed || slot.validUntil < now) && account.remove(slot)) {
+                        ended.add(slot);
+                    }
+                }
                 account.lanes().values().stream()
                         .filter(slot -> !slot.taken.isDone()
                                 || (!slot.submitted && !account.waiting().isEmpty()))

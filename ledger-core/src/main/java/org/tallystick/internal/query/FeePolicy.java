@@ -49,7 +49,7 @@ public record FeePolicy(Fee offer, List<Signer> sponsorKeys) {
      *
      * @throws SubmitException if the current price exceeds the limit
      */
-    SignedTransaction sign(Transaction.Builder body, Fee.Quote quote, long maxResourceLimit, List<Signer> signers) {
+    SignedTransaction sign(Transaction.Builder body, Fee.Quote quote, long maxResourceLimit, List<Signer> signers, AccountLanes lanes) {
         int ofSponsor = offer.sponsor().isPresent() && sponsorKeys.isEmpty() ? EXTERNAL_SIGNATURES : sponsorKeys.size();
         Fee.Quote sized = quote.forSigners(signers.size(), ofSponsor, maxResourceLimit);
         Fee fee = sized.offer(offer)
@@ -58,7 +58,7 @@ public record FeePolicy(Fee offer, List<Signer> sponsorKeys) {
                         "the call can cost " + sized.minFee(offer.tip()) + ", above this client's fee limit of "
                                 + offer.max() + "; raise the limit, or wait for a lower price"))));
         body.resourceLimit(sized.resourceLimit()).fee(fee);
-        SignedTransaction signed = TransactionCodec.sign(body.build(), signers);
+        SignedTransaction signed = lanes.sign(body.build(), signers);
         return sponsorKeys.isEmpty() ? signed : TransactionCodec.sponsor(signed, sponsorKeys);
     }
 }

@@ -18,7 +18,6 @@ import org.tallystick.api.CallOutcome;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;
-import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.batch.BatchContract;
@@ -254,11 +253,11 @@ public record SigningAccountClient(
                 .call(contract, call)
                 .resourceLimit(maxLimit);
         if (quote.isEmpty()) {
-            return TransactionCodec.sign(body.build(), signers);
+            return lanes.sign(body.build(), signers);
         }
         Fee.Quote varied =
                 quote.get().withResourceLimit(lanes.randomLimitAbove(quote.get().resourceLimit()));
-        return fees.orElseThrow().sign(body, varied, maxLimit, signers);
+        return fees.orElseThrow().sign(body, varied, maxLimit, signers, lanes);
     }
 
     private CompletableFuture<SubmitResult> call(ContractId contract, Bytes call, long validUntil) {
@@ -295,23 +294,6 @@ public record SigningAccountClient(
     }
 
     private CompletableFuture<SubmitResult> submitUntilKnown(SignedTransaction transaction) {
-        return backend.submit(transaction).thenCompose(result -> {
-            boolean again = result instanceof SubmitResult.Rejected rejected
-                    && rejected.rejection().isTransient()
-                    && rejected.rejection().reason() != Rejection.Reason.SEQUENCE_TAKEN
-                    && lanes.now() < transaction.body().validUntil()
-                    && !hasFailed(rejected.rejection());
-            return again
-                    ? retryDelays
-                            .after(RETRY_DELAY)
-                            .thenCompose(open ->
-                                    open ? submitUntilKnown(transaction) : CompletableFuture.completedFuture(result))
-                    : CompletableFuture.completedFuture(result);
-        });
-    }
-
-    /** A failed node never recovers, so the caller should fail over immediately. */
-    private boolean hasFailed(Rejection rejection) {
-        return rejection.reason() == Rejection.Reason.NOT_RUNNING && backend.hasFailed();
+        return lanes.submit(transaction);
     }
 }

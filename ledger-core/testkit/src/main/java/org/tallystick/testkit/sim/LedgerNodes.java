@@ -11,6 +11,7 @@ import org.tallystick.contract.Contract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.staking.StakingContract;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.internal.node.NodeConfig;
@@ -92,6 +93,7 @@ public final class LedgerNodes implements SimNodes {
                         engineOf(parts),
                         contracts,
                         charged.verifier(parts.crypto().verifier()),
+                        SignatureProvider.PORTABLE,
                         MempoolLimits.DEFAULT,
                         syncLimits.apply(parts).with(parts.checkpoint()),
                         (name, uncaught) -> {

@@ -3,6 +3,7 @@ package org.tallystick.internal.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -16,8 +17,10 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.lifecycle.LedgerClock;
+import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis.GenesisAccount;
@@ -146,6 +149,28 @@ class AccountClientTest {
         assertThat(ledger.account(alice).withValidity(MINUTE).signTransaction(TokenContract.ID, issue))
                 .isCompletedExceptionally();
         calls.subList(0, 1_000).forEach(each -> assertFinal(each, MINUTE));
+    }
+
+    @Test
+    void aPipelineAndOtherCallsPassThroughAMempoolThatHoldsOnlyAFew() {
+        ledger.close();
+        SimRuntime again = new SimRuntime(0, scheduler, clock, 2, new SimTrace(), (node, thrown) -> {
+            throw new AssertionError(thrown);
+        });
+        try (Ledger small = new SoloLedger()
+                .limits(new MempoolLimits(100, 2_000, 5, 1_000))
+                .runtime((name, uncaught) -> again)
+                .open()) {
+            AccountClient account = small.account(alice);
+            TokenContract.Issue one = new TokenContract.Issue("EUR", aliceId, Amount.of(1));
+            var pipeline = account.callInOrderForOutcomes(Collections.nCopies(128, one));
+            List<CompletableFuture<SubmitResult>> others = IntStream.range(0, 100)
+                    .mapToObj(i -> account.callForOutcome(TokenContract.ID, issue))
+                    .toList();
+            assertThat(await(pipeline, Duration.ofSeconds(2))).hasSize(128);
+            others.forEach(each -> assertFinal(each, Duration.ofMillis(400)));
+            assertThat(small.operations().metrics().transactions()).isEqualTo(228);
+        }
     }
 
     @Test

@@ -27,6 +27,8 @@ class AccountLanesTest {
     private static final int WIDTH = 128;
     private static final AccountId ACCOUNT = new AccountId(Hash.ZERO);
     private static final long VALID_UNTIL = 1_000_000;
+    private static final SubmitResult RECEIPT = new SubmitResult.Final(new Receipt(
+            Hash.ZERO, 1, 0, new Outcome.Succeeded(Bytes.EMPTY), 1, List.of(), Bytes.wrap(new byte[Receipt.SALT_SIZE])));
 
     private final SimRuntime runtime =
             new SimRuntime(0, new SimScheduler(), new SimClock(), 1, new SimTrace(), (node, thrown) -> {
@@ -57,15 +59,25 @@ class AccountLanesTest {
     }
 
     @Test
+    void theLowestFreeLaneGoesToTheCallThatHasWaitedLongest() {
+        List<AccountLanes.Slot> slots = new ArrayList<>();
+        for (int i = 0; i < WIDTH + 2; i++) {
+            lanes.acquire(ACCOUNT, VALID_UNTIL + i).thenAccept(slots::add);
+        }
+        end(0, RECEIPT); // ends the probing
+        assertThat(slots).hasSize(WIDTH + 1);
+
+        lanes.release(slots.get(70));
+        lanes.release(slots.get(70)); // no longer its lane
+        assertThat(slots.get(WIDTH + 1).lane).isEqualTo(slots.get(70).lane);
+        assertThat(lanes.acquire(ACCOUNT, VALID_UNTIL)).isNotDone();
+
+        List.of(100, 90, 80).forEach(index -> lanes.release(slots.get(index)));
+        assertThat(lanes.acquire(ACCOUNT, VALID_UNTIL).join().lane).isEqualTo(slots.get(80).lane);
+    }
+
+    @Test
     void aBurstProbesItsRangeAndMovesOnAfterACollision() {
-        SubmitResult receipt = new SubmitResult.Final(new Receipt(
-                Hash.ZERO,
-                1,
-                0,
-                new Outcome.Succeeded(Bytes.EMPTY),
-                1,
-                List.of(),
-                Bytes.wrap(new byte[Receipt.SALT_SIZE])));
         for (int i = 0; i < 1_000; i++) {
             lanes.acquire(ACCOUNT, VALID_UNTIL).thenAccept(slot -> assigned.add(slot.lane));
         }
@@ -74,12 +86,12 @@ class AccountLanesTest {
         assigned.clear();
         lanes.avoid(0);
         lanes.avoid(1); // no longer in its range
-        end(2, receipt);
+        end(2, RECEIPT);
         int first = assigned.get(0);
         assertThat(first).isGreaterThanOrEqualTo(WIDTH);
         assertThat(assigned).containsExactly(first, first + 1, first + 2, first + 3);
 
-        end(first, receipt);
+        end(first, RECEIPT);
         assertThat(assigned).hasSize(WIDTH + 1).allMatch(lane -> lane >= first && lane < first + WIDTH);
     }
 }
