@@ -166,6 +166,11 @@ final class Frames {
         return readRest(body, FIELD_2, maxBytes);
     }
 
+    /** Like {@link #readSecond}, in a frame where another item may follow. */
+    static byte[] readNextPayload(ByteBuf body, int maxBytes) throws ProtocolViolation {
+        return readField(body, FIELD_2, maxBytes);
+    }
+
     static NodeId readId(byte[] bytes) throws ProtocolViolation {
         if (bytes.length != KEY_BYTES || bytes[0] != SignatureScheme.ED25519.tag()) {
             throw new ProtocolViolation("a node id that is not an Ed25519 key");
@@ -236,12 +241,24 @@ final class Frames {
     }
 
     private static byte[] readRest(ByteBuf body, int tag, int maxBytes) throws ProtocolViolation {
+        byte[] payload = readField(body, tag, maxBytes);
+        if (body.isReadable()) {
+            throw wrongLength(payload.length, payload.length + body.readableBytes());
+        }
+        return payload;
+    }
+
+    private static ProtocolViolation wrongLength(int declared, int actual) {
+        return new ProtocolViolation("a payload said to have " + declared + " bytes, with " + actual);
+    }
+
+    private static byte[] readField(ByteBuf body, int tag, int maxBytes) throws ProtocolViolation {
         if (!body.isReadable() || body.readByte() != tag) {
             throw new ProtocolViolation("a frame without its payload");
         }
         int length = readLength(body);
-        if (length != body.readableBytes()) {
-            throw new ProtocolViolation("a payload said to have " + length + " bytes, with " + body.readableBytes());
+        if (length > body.readableBytes()) {
+            throw wrongLength(length, body.readableBytes());
         }
         if (length > maxBytes) {
             throw new ProtocolViolation("a payload of " + length + " bytes, above " + maxBytes);

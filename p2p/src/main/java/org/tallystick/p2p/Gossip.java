@@ -115,6 +115,18 @@ final class Gossip {
         use(topic).onItem(peer, id, Frames.readSecond(body, topic.maxBytes()));
     }
 
+    /** Handles a frame of one or more transactions. */
+    void onTransactions(PeerChannel peer, ByteBuf body) throws ProtocolViolation {
+        Topic topic = Topic.TRANSACTIONS;
+        do {
+            Hash id = Frames.readHash(body);
+            use(topic).onItem(peer, id, Frames.readNextPayload(body, topic.maxBytes()));
+            if (body.isReadable()) {
+                peer.chargeFurtherItem();
+            }
+        } while (body.isReadable() && peer.isUp());
+    }
+
     /** The first announcement after an idle period is sent immediately; later ones are batched. */
     private void scheduleFlush() {
         if (flushScheduled) {

@@ -303,7 +303,7 @@ final class LedgerPeers {
             case RELAYED -> relays.onRelayed(from, body);
             case UNREACHABLE -> relays.onUnreachable(from, body);
             case ANNOUNCE, REQUEST, MISSING -> gossip.onIds(from, type, body);
-            case TRANSACTION -> gossip.onItem(from, Topic.TRANSACTIONS, body);
+            case TRANSACTION -> gossip.onTransactions(from, body);
             case BLOCK -> gossip.onItem(from, Topic.BLOCKS, body);
             case EVIDENCE -> gossip.onItem(from, Topic.EVIDENCE, body);
             default -> throw new IllegalArgumentException("a frame of type " + type + " belongs to the link");

@@ -25,7 +25,7 @@ import org.tallystick.p2p.wire.Wire;
  */
 final class LinkManager implements LinkEvents {
     /** The wire protocol version. */
-    static final int WIRE_VERSION = 3;
+    static final int WIRE_VERSION = 4;
 
     private final PortContext parts;
     private final IoThread io;

@@ -238,6 +238,11 @@ final class PeerChannel implements FrameAssembler.Sink {
         }
     }
 
+    /** Each further item of a frame counts as a segment, so that batching evades neither credit nor rate limits. */
+    void chargeFurtherItem() throws ProtocolViolation {
+        window.receive(0);
+    }
+
     private void giveCredit(int units) {
         if (isUp()) {
             window.onGranted(units);

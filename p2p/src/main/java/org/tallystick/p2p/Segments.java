@@ -35,6 +35,12 @@ final class Segments {
                 .writeBytes(frame.head());
     }
 
+    /** Appends a frame's body to the last segment of a buffer, which starts at the given index. */
+    static void extend(ByteBuf out, int segmentAt, OutFrame frame) {
+        out.setInt(segmentAt, out.getInt(segmentAt) + frame.size());
+        out.writeBytes(frame.head()).writeBytes(frame.payload());
+    }
+
     /** Appends the next segment of a channel's frame to a buffer. */
     static void write(ByteBuf out, int channel, OutFrame frame, int from, int length) {
         int type = frame.type().code() | (frame.size() - from > length ? MORE : 0);

@@ -217,17 +217,19 @@ final class SendQueue {
 
     /**
      * Returns the next batch of segments, or null, which deschedules the queue, if it is empty or out of credit. Small segments
-     * are coalesced, so that a burst of votes or transactions costs one TLS record. I/O thread only.
+     * are coalesced, so that a burst of votes or transactions costs one TLS record. Consecutive transactions share one frame. I/O thread only.
      *
      * @param bulkLimit the maximum body size of a segment of bulk data; 0 to treat those lanes as empty
      */
     ByteBuf next(ByteBufAllocator allocator, int bulkLimit) {
         ByteBuf out = null;
+        int transactionsAt = -1; // the index of the last segment, if it consists of whole transactions
         int batchBytes = bulkLimit == 0 ? BATCH_BYTES : Math.min(BATCH_BYTES, bulkLimit);
         while (out == null || out.readableBytes() < batchBytes) {
             OutFrame frame;
             int from;
             int length;
+            boolean joinsLast;
             synchronized (lock) {
                 Queue queue = firstWaiting();
                 frame = queue == null ? null : queue.frames.element();
@@ -245,14 +247,24 @@ final class SendQueue {
                 if (out != null && Segments.CHANNEL_HEADER + length > BATCH_BYTES) {
                     return out;
                 }
-                advance(queue, frame, length);
+                joinsLast = transactionsAt >= 0 && isWholeTransaction(frame, length);
+                advance(queue, frame, length, joinsLast);
             }
             if (out == null) {
                 out = allocator.buffer(Math.max(INITIAL_BUFFER_BYTES, Segments.CHANNEL_HEADER + length));
             }
-            Segments.write(out, channel, frame, from, length);
+            if (joinsLast) {
+                Segments.extend(out, transactionsAt, frame);
+            } else {
+                transactionsAt = isWholeTransaction(frame, length) ? out.writerIndex() : -1;
+                Segments.write(out, channel, frame, from, length);
+            }
         }
         return out;
+    }
+
+    private static boolean isWholeTransaction(OutFrame frame, int length) {
+        return frame.type() == FrameType.TRANSACTION && length == frame.size();
     }
 
     private boolean hasCreditFor(Queue queue) {
@@ -261,10 +273,11 @@ final class SendQueue {
         return ReceiveWindow.cost(Segments.length(frame, queue.written, Segments.MAX_BODY)) <= credit - reserve;
     }
 
-    private void advance(Queue queue, OutFrame frame, int length) {
+    /** A transaction that joins the last segment costs the same credit as a segment of its own. */
+    private void advance(Queue queue, OutFrame frame, int length, boolean joinsLast) {
         SendPriority lane = frame.type().lane();
         credit -= ReceiveWindow.cost(length);
-        bytesSent += Segments.CHANNEL_HEADER + length;
+        bytesSent += joinsLast ? length : Segments.CHANNEL_HEADER + length;
         bulkBytesSent += lane.isBulkData() ? length : 0;
         if (lane == SendPriority.TRANSACTIONS) {
             transactionLead = Math.min(0, transactionLead) + length;
@@ -273,7 +286,7 @@ final class SendQueue {
         }
         queue.written += length;
         if (queue.written == frame.size()) {
-            framesSent++;
+            framesSent += joinsLast ? 0 : 1;
             removeFirst(queue);
         }
     }

@@ -2,6 +2,7 @@ package org.tallystick.p2p;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,6 +48,21 @@ class GossipTest extends TransportTestBase {
         await("the item", () -> node.listener().gossip().size() == 1);
         announce(second, item(1), item(2));
         assertThat(requested(second)).containsExactly(item(2));
+    }
+
+    @Test
+    void eachTransactionOfAFrameIsDeliveredAndCostsCredit() throws Exception {
+        int count = ReceiveWindow.MIN_GRANT / ReceiveWindow.cost(0);
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        for (int i = 0; i < count; i++) {
+            OutFrame frame = Frames.item(Topic.TRANSACTIONS, item(i), CONTENT);
+            body.write(frame.head());
+            body.write(frame.payload());
+        }
+        first.sendSegment(FrameType.TRANSACTION.code(), body.toByteArray());
+        Wire.Credit credit = Wire.Credit.parseFrom(first.expect(FrameType.CREDIT).body());
+        assertThat(credit.getUnits()).isEqualTo(body.size() + count * ReceiveWindow.cost(0));
+        assertThat(node.listener().gossip()).hasSize(count);
     }
 
     @Test

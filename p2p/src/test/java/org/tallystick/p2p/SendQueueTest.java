@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.tallystick.model.Hash;
 import org.tallystick.spi.transport.MessageKind;
+import org.tallystick.spi.transport.Topic;
 
 class SendQueueTest {
     private final ByteBudget.Share shared = new ByteBudget(1 << 20).share();
@@ -32,6 +34,22 @@ class SendQueueTest {
             buffer.release();
         }
         assertThat(sizes).hasSize(3).element(0).isEqualTo(10 * (Segments.CHANNEL_HEADER + 2 + 100));
+    }
+
+    @Test
+    void consecutiveTransactionsShareAFrameButNotTheirCredit() {
+        OutFrame transaction = Frames.item(Topic.TRANSACTIONS, Hash.ZERO, new byte[100]);
+        outbox.offer(transaction);
+        assertThat(drain()).hasSize(1);
+
+        for (int i = 0; i < 10; i++) {
+            outbox.offer(transaction);
+        }
+        outbox.offer(frame(MessageKind.CONSENSUS, 5));
+        assertThat(drain()).hasSize(2).startsWith("CONSENSUS 5");
+        assertThat(outbox.framesSent()).isEqualTo(3);
+        assertThat(ReceiveWindow.SIZE - outbox.credit())
+                .isEqualTo(11 * ReceiveWindow.cost(transaction.size()) + ReceiveWindow.cost(2 + 5));
     }
 
     @Test
