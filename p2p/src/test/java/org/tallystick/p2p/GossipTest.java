@@ -60,7 +60,8 @@ class GossipTest extends TransportTestBase {
             body.write(frame.payload());
         }
         first.sendSegment(FrameType.TRANSACTION.code(), body.toByteArray());
-        Wire.Credit credit = Wire.Credit.parseFrom(first.expect(FrameType.CREDIT).body());
+        Wire.Credit credit =
+                Wire.Credit.parseFrom(first.expect(FrameType.CREDIT).body());
         assertThat(credit.getUnits()).isEqualTo(body.size() + count * ReceiveWindow.cost(0));
         assertThat(node.listener().gossip()).hasSize(count);
     }

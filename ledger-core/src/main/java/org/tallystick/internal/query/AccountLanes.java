@@ -133,8 +133,8 @@ public final class AccountLanes {
             if (first && ranges() > 1) {
                 probingUntil = now() + MAX_PROBING_MILLIS;
             }
-            Deque<Slot> waiting = accounts.computeIfAbsent(id, none -> new Account())
-                    .waiting();
+            Deque<Slot> waiting =
+                    accounts.computeIfAbsent(id, none -> new Account()).waiting();
             if (waiting.size() >= MAX_WAITING) {
                 return CompletableFuture.failedFuture(rejected(Rejection.Reason.SENDER_LIMIT, TOO_MANY));
             }

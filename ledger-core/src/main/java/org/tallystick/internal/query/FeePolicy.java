@@ -49,7 +49,12 @@ public record FeePolicy(Fee offer, List<Signer> sponsorKeys) {
      *
      * @throws SubmitException if the current price exceeds the limit
      */
-    SignedTransaction sign(Transaction.Builder body, Fee.Quote quote, long maxResourceLimit, List<Signer> signers, AccountLanes lanes) {
+    SignedTransaction sign(
+            Transaction.Builder body,
+            Fee.Quote quote,
+            long maxResourceLimit,
+            List<Signer> signers,
+            AccountLanes lanes) {
         int ofSponsor = offer.sponsor().isPresent() && sponsorKeys.isEmpty() ? EXTERNAL_SIGNATURES : sponsorKeys.size();
         Fee.Quote sized = quote.forSigners(signers.size(), ofSponsor, maxResourceLimit);
         Fee fee = sized.offer(offer)

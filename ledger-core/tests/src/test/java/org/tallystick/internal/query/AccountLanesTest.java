@@ -28,7 +28,13 @@ class AccountLanesTest {
     private static final AccountId ACCOUNT = new AccountId(Hash.ZERO);
     private static final long VALID_UNTIL = 1_000_000;
     private static final SubmitResult RECEIPT = new SubmitResult.Final(new Receipt(
-            Hash.ZERO, 1, 0, new Outcome.Succeeded(Bytes.EMPTY), 1, List.of(), Bytes.wrap(new byte[Receipt.SALT_SIZE])));
+            Hash.ZERO,
+            1,
+            0,
+            new Outcome.Succeeded(Bytes.EMPTY),
+            1,
+            List.of(),
+            Bytes.wrap(new byte[Receipt.SALT_SIZE])));
 
     private final SimRuntime runtime =
             new SimRuntime(0, new SimScheduler(), new SimClock(), 1, new SimTrace(), (node, thrown) -> {

@@ -83,7 +83,9 @@ class SubmissionQueuesTest {
     }
 
     private List<CompletableFuture<SubmitResult>> submitLanes(int count) {
-        return IntStream.range(0, count).mapToObj(lane -> submit(1, NOTES, lane)).toList();
+        return IntStream.range(0, count)
+                .mapToObj(lane -> submit(1, NOTES, lane))
+                .toList();
     }
 
     private void finishAll() {
