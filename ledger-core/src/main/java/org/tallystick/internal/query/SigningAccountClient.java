@@ -21,7 +21,6 @@ import org.tallystick.api.CallOutcome;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;
-import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.batch.BatchContract;
@@ -204,7 +203,7 @@ public record SigningAccountClient(
         CompletableFuture<Boolean> soFar = CompletableFuture.completedFuture(true);
         for (int i = 0; i < calls.size(); i++) {
             Call<R> call = calls.get(i);
-            CompletableFuture<SubmitResult> submitted = submitUntilKnown(signed.get(i));
+            CompletableFuture<SubmitResult> submitted = lanes.submit(signed.get(i));
             soFar = soFar.thenCompose(allSucceeded -> !allSucceeded
                     ? CompletableFuture.completedFuture(false)
                     : submitted.thenApply(result -> {
@@ -278,16 +277,16 @@ public record SigningAccountClient(
                 .call(contract, call)
                 .resourceLimit(maxLimit);
         if (quote.isEmpty()) {
-            return TransactionCodec.sign(body.build(), signers);
+            return lanes.sign(body.build(), signers);
         }
         Fee.Quote varied =
                 quote.get().withResourceLimit(lanes.randomLimitAbove(quote.get().resourceLimit()));
-        return fees.orElseThrow().sign(body, varied, maxLimit, signers);
+        return fees.orElseThrow().sign(body, varied, maxLimit, signers, lanes);
     }
 
     private CompletableFuture<SubmitResult> call(ContractId contract, Bytes call, long validUntil) {
         return sign(contract, call, validUntil)
-                .thenCompose(signed -> submitUntilKnown(signed)
+                .thenCompose(signed -> lanes.submit(signed)
                         .thenCompose(result -> needsResigning(signed.body(), result)
                                 .thenCompose(another -> another && lanes.now() <= validUntil
                                         ? call(contract, call, validUntil)
@@ -316,26 +315,5 @@ public record SigningAccountClient(
                         body.resourceLimit() > backend.parameters().maxResourceLimit();
                     default -> false;
                 });
-    }
-
-    CompletableFuture<SubmitResult> submitUntilKnown(SignedTransaction transaction) {
-        return backend.submit(transaction).thenCompose(result -> {
-            boolean again = result instanceof SubmitResult.Rejected rejected
-                    && rejected.rejection().isTransient()
-                    && rejected.rejection().reason() != Rejection.Reason.SEQUENCE_TAKEN
-                    && lanes.now() < transaction.body().validUntil()
-                    && !hasFailed(rejected.rejection());
-            return again
-                    ? retryDelays
-                            .after(RETRY_DELAY)
-                            .thenCompose(open ->
-                                    open ? submitUntilKnown(transaction) : CompletableFuture.completedFuture(result))
-                    : CompletableFuture.completedFuture(result);
-        });
-    }
-
-    /** A failed node never recovers, so the caller should fail over immediately. */
-    private boolean hasFailed(Rejection rejection) {
-        return rejection.reason() == Rejection.Reason.NOT_RUNNING && backend.hasFailed();
     }
 }

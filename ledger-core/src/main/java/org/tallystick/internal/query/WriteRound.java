@@ -84,7 +84,7 @@ final class WriteRound {
     }
 
     private CompletableFuture<SubmitResult> submitOnce(SignedTransaction transaction) {
-        return CompletableFuture.completedFuture(transaction).thenCompose(client::submitUntilKnown);
+        return CompletableFuture.completedFuture(transaction).thenCompose(client.lanes()::submit);
     }
 
     /** Resends the same bytes until they are final or expired. A node may have them, so a rejection no longer says anything. */
