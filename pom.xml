@@ -133,6 +133,7 @@
     <protobuf.version>${oldest.protobuf.version}</protobuf.version>
     <newest.protobuf.version>4.36.2</newest.protobuf.version>
     <rocksdb.version>11.8.1</rocksdb.version>
+    <sqlite.version>3.53.4.0</sqlite.version>
     <asm.version>9.9.1</asm.version>
     <micrometer.version>1.15.12</micrometer.version>
     <spring.version>6.2.19</spring.version>
@@ -501,6 +502,11 @@
         <groupId>org.hdrhistogram</groupId>
         <artifactId>HdrHistogram</artifactId>
         <version>${hdrhistogram.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.xerial</groupId>
+        <artifactId>sqlite-jdbc</artifactId>
+        <version>${sqlite.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

@@ -8,11 +8,12 @@ import org.tallystick.benchmarks.BenchCommandProvider;
 import org.tallystick.benchmarks.CommandRunner;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.cluster.ClusterCommand;
-import org.tallystick.benchmarks.cold.ColdCommand;
 import org.tallystick.benchmarks.jmh.CompareCommitsCommand;
 import org.tallystick.benchmarks.jmh.JmhCommand;
 import org.tallystick.benchmarks.lab.Lab;
 import org.tallystick.benchmarks.lab.MutantsCommand;
+import org.tallystick.benchmarks.load.CurveCommand;
+import org.tallystick.benchmarks.load.LoadCommand;
 import org.tallystick.benchmarks.poll.PollBenchCommand;
 import org.tallystick.benchmarks.prices.PricesCommand;
 import org.tallystick.benchmarks.state.GrowthCommand;
@@ -32,8 +33,9 @@ import picocli.CommandLine.ScopeType;
         synopsisSubcommandLabel = "COMMAND",
         description = "Benchmarks Tallystick, and tests it under load, faults and attacks.",
         subcommands = {
+            LoadCommand.class,
+            CurveCommand.class,
             ClusterCommand.class,
-            ColdCommand.class,
             JmhCommand.class,
             CompareCommitsCommand.class,
             Lab.class,

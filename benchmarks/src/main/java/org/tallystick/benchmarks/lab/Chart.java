@@ -98,7 +98,7 @@ public final class Chart {
     }
 
     /** Connects the points of a series in insertion order instead of from left to right. */
-    Chart inOrder() {
+    public Chart inOrder() {
         inOrder = true;
         return this;
     }

@@ -12,8 +12,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.CallOutcome;
-import org.tallystick.api.SubmitResult;
+import org.tallystick.benchmarks.fixture.PortableCalls;
 import org.tallystick.benchmarks.fixture.Transfers;
 import org.tallystick.client.RemoteLedger;
 import org.tallystick.contract.token.TokenContract;
@@ -23,6 +22,7 @@ import org.tallystick.contract.token.TokenContract.Transfer;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.Signer;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -58,9 +58,7 @@ public final class RemoteClients implements AutoCloseable {
                     .gateways(List.of(gateway))
                     .connect()));
             issuer = ledgers.get(0).account(newKey());
-            asset = issuer.callForOutcome(new Issue(SYMBOL, issuer.id(), ONE))
-                    .join()
-                    .resultOrThrow();
+            asset = PortableCalls.call(issuer, new Issue(SYMBOL, issuer.id(), ONE)).join();
         } catch (RuntimeException e) {
             ledgers.forEach(RemoteLedger::close);
             throw e;
@@ -76,43 +74,49 @@ public final class RemoteClients implements AutoCloseable {
         return SignatureProvider.AUTO.signer(PrivateKey.generate(random));
     }
 
-    /** Funds the accounts, and starts the load. */
-    public void start() {
-        List<CompletableFuture<CallOutcome<Hash>>> issues = new ArrayList<>();
+    /** Creates and funds the clients' accounts. */
+    public void fund() {
+        List<CompletableFuture<Hash>> issues = new ArrayList<>();
         for (int client = 0; client < sent.length(); client++) {
             accounts.add(ledgers.get(client % ledgers.size()).account(newKey()));
-            issues.add(
-                    issuer.callForOutcome(new Issue(SYMBOL, accounts.get(client).id(), Amount.of(FUNDS))));
-            loops.add(new CompletableFuture<>());
+            issues.add(PortableCalls.call(
+                    issuer, new Issue(SYMBOL, accounts.get(client).id(), Amount.of(FUNDS))));
         }
-        issues.forEach(issue -> issue.join().resultOrThrow());
+        issues.forEach(CompletableFuture::join);
+    }
+
+    /** Sends one transfer of a funded client. The future fails unless the transfer is final and has succeeded. */
+    public CompletableFuture<Void> transfer(int client) {
+        AccountId next = accounts.get((client + 1) % accounts.size()).id();
+        return PortableCalls.call(accounts.get(client), new Transfer(asset, next, ONE, memo))
+                .thenRun(() -> sent.incrementAndGet(client));
+    }
+
+    /** Funds the accounts, and starts the load. */
+    public void start() {
+        fund();
         for (int client = 0; client < accounts.size(); client++) {
-            transfer(client);
+            CompletableFuture<Void> loop = new CompletableFuture<>();
+            loops.add(loop);
+            transferUntilStopped(client, loop);
         }
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the callback handles every outcome
-    private void transfer(int client) {
+    private void transferUntilStopped(int client, CompletableFuture<Void> loop) {
         long start = System.nanoTime();
-        accounts.get(client)
-                .callForOutcome(new Transfer(
-                        asset, accounts.get((client + 1) % accounts.size()).id(), ONE, memo))
-                .whenComplete((result, error) -> {
-                    boolean succeeded = error == null
-                            && result.submitted() instanceof SubmitResult.Final done
-                            && done.receipt().succeeded();
-                    if (succeeded) {
-                        sent.incrementAndGet(client);
-                        latency.recordValue(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - start));
-                    } else {
-                        problems.add("a transfer ended with " + (error == null ? result : error));
-                    }
-                    if (succeeded && !isStopped) {
-                        transfer(client);
-                    } else {
-                        loops.get(client).complete(null);
-                    }
-                });
+        transfer(client).whenComplete((unused, error) -> {
+            if (error == null) {
+                latency.recordValue(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - start));
+            } else {
+                problems.add("a transfer ended with " + error);
+            }
+            if (error == null && !isStopped) {
+                transferUntilStopped(client, loop);
+            } else {
+                loop.complete(null);
+            }
+        });
     }
 
     /** Returns the latencies of the transfers that became final since the last call, in microseconds. */
@@ -126,7 +130,7 @@ public final class RemoteClients implements AutoCloseable {
         loops.forEach(CompletableFuture::join);
         for (RemoteLedger ledger : ledgers) {
             // A client reads its own writes, so after this call its node has all transfers.
-            ledger.account(newKey()).call(new Issue(SYMBOL, issuer.id(), ONE)).join();
+            PortableCalls.call(ledger.account(newKey()), new Issue(SYMBOL, issuer.id(), ONE)).join();
             List<CompletableFuture<Amount>> balances = accounts.stream()
                     .map(account -> ledger.query(new BalanceOf(asset, account.id())))
                     .toList();

@@ -1,2 +1,0 @@
-/** Cold-start and JIT warm-up benchmarks. */
-package org.tallystick.benchmarks.cold;

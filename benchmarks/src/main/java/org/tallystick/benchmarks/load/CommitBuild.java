@@ -1,0 +1,68 @@
+package org.tallystick.benchmarks.load;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.benchmarks.Checkout;
+import org.tallystick.benchmarks.fixture.Commits;
+import org.tallystick.benchmarks.load.driver.LoadDriver;
+import org.tallystick.benchmarks.testnet.StandaloneNodes;
+import org.tallystick.support.AtomicFiles;
+
+/**
+ * The libraries and the CLI of one commit.
+ *
+ * @param name the commit's abbreviated id, or {@link #CHECKOUT}
+ * @param classPath the class path of a driver that uses those libraries
+ * @param cli the CLI's launcher, which builds the CLI if necessary
+ */
+record CommitBuild(String name, String classPath, Path cli) {
+    static final String CHECKOUT = "checkout";
+
+    private static final int NAME_LENGTH = 9;
+    private static final String EMBEDDED = "ledger-core/server/embedded";
+
+    /** The libraries of this JVM, including uncommitted changes. */
+    static CommitBuild ofCheckout() {
+        return new CommitBuild(CHECKOUT, System.getProperty("java.class.path"), StandaloneNodes.cliOfCheckout());
+    }
+
+    /** Builds a commit in {@code benchmarks/target/commits}, unless an earlier run has done so. */
+    static CommitBuild of(String id) throws IOException, InterruptedException {
+        Path tree = Files.createDirectories(Checkout.target("commits")).resolve(id);
+        Path marker = tree.resolve("target/built");
+        if (!Files.exists(marker)) {
+            System.err.println("Building " + id + " in " + tree + ". Later runs reuse this build.");
+            AtomicFiles.deleteTree(tree);
+            Commits.checkOut(id, tree);
+            Commits.run(
+                    tree,
+                    List.of("mvn", "-B", "-q", "-Dmaven.test.skip=true", "-pl", "benchmarks," + EMBEDDED, "-am", "package"));
+            Files.createDirectories(marker);
+        }
+        // Only the driver comes from this checkout.
+        URI driver = URI.create(LoadDriver.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toString());
+        String classPath = Stream.of(
+                        tree.resolve("benchmarks/target/lib/*"),
+                        tree.resolve(EMBEDDED + "/target/*"),
+                        tree.resolve("ledger-core/server/cli/target/cli.jar"),
+                        Path.of(driver))
+                .map(Path::toString)
+                .collect(Collectors.joining(File.pathSeparator));
+        return new CommitBuild(
+                id.substring(0, NAME_LENGTH), classPath, tree.resolve("ledger-core/server/cli/tallystick"));
+    }
+
+    boolean isCheckout() {
+        return name.equals(CHECKOUT);
+    }
+}

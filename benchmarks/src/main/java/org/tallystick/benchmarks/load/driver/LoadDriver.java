@@ -1,0 +1,211 @@
+package org.tallystick.benchmarks.load.driver;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.HdrHistogram.ConcurrentHistogram;
+import org.HdrHistogram.Histogram;
+import org.tallystick.Tallystick;
+import org.tallystick.benchmarks.ExitStatus;
+import org.tallystick.benchmarks.Json;
+import org.tallystick.benchmarks.fixture.ProcessUsage;
+
+/**
+ * Opens a system under load, and executes one request for each line of standard input. Each response is a line of JSON, and a
+ * first, empty one reports that the system is ready. Exits at the end of the input, or when a write fails.
+ *
+ * <ul>
+ *   <li>{@code watch PID...} counts the CPU time of further processes, besides this one and its descendants.
+ *   <li>{@code warm IN_FLIGHT MILLIS} writes until the JIT compilers have settled, or for at most that time.
+ *   <li>{@code measure IN_FLIGHT MILLIS} measures for that time.
+ *   <li>{@code fill IN_FLIGHT COUNT} measures a number of writes.
+ *   <li>{@code finish} reads every write back, closes the system, and summarises all measurements.
+ * </ul>
+ */
+public final class LoadDriver {
+    /** The JIT has settled when it takes at most this share of the CPU time in {@link #SETTLED_INTERVALS} intervals in a row. */
+    private static final double MAX_COMPILER_SHARE = 0.1;
+
+    private static final int SETTLED_INTERVALS = 2;
+    private static final Duration WARMUP_INTERVAL = Duration.ofSeconds(2);
+
+    /** A measurement starts after a fifth of its duration, so that the pipeline is full. */
+    private static final int LEAD_IN_DIVISOR = 5;
+
+    private static final Duration IDLE_INTERVAL = Duration.ofMillis(200);
+    private static final double MAX_IDLE_CORES = 0.25;
+    private static final int MAX_IDLE_INTERVALS = 25;
+    private static final long MAX_LATENCY_MICROS = TimeUnit.HOURS.toMicros(1);
+
+    private final LoadTarget target;
+    private final Path directory;
+    private final WriteLoop loop;
+    private final List<ProcessHandle> processes = new ArrayList<>(List.of(ProcessHandle.current()));
+    private final Histogram allLatencies = newHistogram();
+
+    private LoadDriver(LoadTarget target, Path directory) {
+        this.target = target;
+        this.directory = directory;
+        this.loop = new WriteLoop(target);
+    }
+
+    /** Takes a directory for the system's files, the kind of system, and its arguments. */
+    public static void main(String[] args) {
+        try {
+            Path directory = Path.of(args[0]);
+            LoadDriver driver =
+                    new LoadDriver(open(directory, args[1], List.of(args).subList(2, args.length)), directory);
+            ProcessHandle.current().descendants().forEach(driver.processes::add);
+            System.out.println("{}");
+            BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+            for (String line = input.readLine(); line != null; line = input.readLine()) {
+                System.out.println(Json.text(driver.execute(line)).replaceAll("\\R", ""));
+            }
+            System.exit(ExitStatus.PASSED);
+        } catch (IOException | InterruptedException | SQLException | RuntimeException | Error e) {
+            e.printStackTrace(System.err);
+            System.exit(ExitStatus.CANNOT_RUN); // the threads of open nodes would keep the JVM alive
+        }
+    }
+
+    static LoadTarget open(Path directory, String kind, List<String> arguments)
+            throws IOException, InterruptedException, SQLException {
+        return switch (kind) {
+            case "log" -> new LogTarget(List.of(Tallystick.open(directory)));
+            case "validators" -> LogTarget.ofValidators(directory, Integer.parseInt(arguments.get(0)));
+            case "member" ->
+                new LogTarget(List.of(ClusterMember.open(
+                        directory, Integer.parseInt(arguments.get(0)), arguments.subList(1, arguments.size()))));
+            case "kv" -> new KeyValueTarget(directory);
+            case "contract" -> new ContractTarget(directory);
+            case "remote" ->
+                new RemoteTarget(
+                        directory,
+                        Path.of(arguments.get(0)),
+                        Integer.parseInt(arguments.get(1)),
+                        Integer.parseInt(arguments.get(2)));
+            case "sqlite" -> new SqliteTarget(directory, Integer.parseInt(arguments.get(0)));
+            default -> throw new IllegalArgumentException("unknown kind of system: " + kind);
+        };
+    }
+
+    private Map<String, Object> execute(String request) throws IOException, InterruptedException {
+        String[] words = request.split(" ", -1);
+        long[] numbers = Stream.of(words).skip(1).mapToLong(Long::parseLong).toArray();
+        return switch (words[0]) {
+            case "watch" -> watch(numbers);
+            case "warm" -> warmUp((int) numbers[0], Duration.ofMillis(numbers[1]));
+            case "measure" -> measure((int) numbers[0], Duration.ofMillis(numbers[1]));
+            case "fill" -> fill((int) numbers[0], numbers[1]);
+            case "finish" -> finish();
+            default -> throw new IllegalArgumentException("unknown request: " + request);
+        };
+    }
+
+    private Map<String, Object> watch(long[] ids) {
+        LongStream.of(ids).forEach(id -> ProcessHandle.of(id).ifPresent(processes::add));
+        return Map.of();
+    }
+
+    private Map<String, Object> warmUp(int inFlight, Duration limit) throws InterruptedException {
+        long start = System.nanoTime();
+        Histogram ignored = newHistogram();
+        int quietIntervals = 0;
+        loop.open(inFlight);
+        for (Duration left = limit;
+                quietIntervals < SETTLED_INTERVALS && left.toMillis() > 0;
+                left = left.minus(WARMUP_INTERVAL)) {
+            CpuUsage before = CpuUsage.of(processes);
+            loop.writeFor(left.compareTo(WARMUP_INTERVAL) < 0 ? left : WARMUP_INTERVAL, ignored);
+            boolean isQuiet = CpuUsage.of(processes).compilerShareSince(before) <= MAX_COMPILER_SHARE;
+            quietIntervals = isQuiet ? quietIntervals + 1 : 0;
+        }
+        loop.drain();
+        Map<String, Object> fields =
+                new TreeMap<>(Map.of("seconds", secondsSince(start), "settled", quietIntervals == SETTLED_INTERVALS));
+        awaitIdle();
+        return fields;
+    }
+
+    /** The rate counts the writes that end in the period. The latencies are of those that start in it, however late they end. */
+    private Map<String, Object> measure(int inFlight, Duration duration) throws InterruptedException {
+        Histogram latencies = newHistogram();
+        CpuUsage before = CpuUsage.of(processes);
+        loop.open(inFlight);
+        loop.writeFor(duration.dividedBy(LEAD_IN_DIVISOR), newHistogram());
+        long start = System.nanoTime();
+        long earlier = loop.acknowledged();
+        loop.writeFor(duration, latencies);
+        double rate = (loop.acknowledged() - earlier) / secondsSince(start);
+        loop.drain();
+        Map<String, Object> fields = record(rate, latencies, before);
+        awaitIdle();
+        return fields;
+    }
+
+    private Map<String, Object> fill(int inFlight, long count) throws InterruptedException {
+        Histogram latencies = newHistogram();
+        CpuUsage before = CpuUsage.of(processes);
+        long start = System.nanoTime();
+        loop.open(inFlight);
+        loop.write(count, latencies);
+        loop.drain();
+        return record(count / secondsSince(start), latencies, before);
+    }
+
+    private Map<String, Object> record(double rate, Histogram latencies, CpuUsage before) {
+        allLatencies.add(latencies);
+        Map<String, Object> fields = percentiles(latencies);
+        fields.put("per_s", rate);
+        fields.put("jit_share", CpuUsage.of(processes).compilerShareSince(before));
+        return fields;
+    }
+
+    /** Lets compaction and lagging nodes finish, so that they do not slow down the other commit's measurement. */
+    private void awaitIdle() throws InterruptedException {
+        for (int i = 0; i < MAX_IDLE_INTERVALS; i++) {
+            long before = CpuUsage.of(processes).total();
+            TimeUnit.NANOSECONDS.sleep(IDLE_INTERVAL.toNanos());
+            if (CpuUsage.of(processes).total() - before <= MAX_IDLE_CORES * IDLE_INTERVAL.toNanos()) {
+                return;
+            }
+        }
+    }
+
+    private Map<String, Object> finish() throws IOException {
+        Map<String, Object> fields = percentiles(allLatencies);
+        long start = System.nanoTime();
+        try (target) {
+            fields.put("problems", target.readBack(loop.acknowledged()));
+            fields.put("read_back_s", secondsSince(start));
+        }
+        fields.put("writes", loop.acknowledged());
+        fields.put("reordered", target.reordered());
+        fields.put("disk_bytes", ProcessUsage.directoryBytes(directory));
+        return fields;
+    }
+
+    private static Map<String, Object> percentiles(Histogram latencies) {
+        return new TreeMap<>(Map.of(
+                "p50_ms", latencies.getValueAtPercentile(50) / 1e3, "p99_ms", latencies.getValueAtPercentile(99) / 1e3));
+    }
+
+    private static Histogram newHistogram() {
+        return new ConcurrentHistogram(MAX_LATENCY_MICROS, 3);
+    }
+
+    private static double secondsSince(long startNanos) {
+        return (System.nanoTime() - startNanos) / 1e9;
+    }
+}

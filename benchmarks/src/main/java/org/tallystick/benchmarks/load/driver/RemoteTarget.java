@@ -1,0 +1,50 @@
+package org.tallystick.benchmarks.load.driver;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
+import org.tallystick.benchmarks.testnet.RemoteClients;
+import org.tallystick.benchmarks.testnet.StandaloneNodes;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.consensus.bft.BftEngine;
+
+/** Transfers by remote clients through four standalone nodes. Each client has at most one transfer in flight. */
+final class RemoteTarget implements LoadTarget {
+    private static final int NODES = 4;
+
+    private final StandaloneNodes nodes;
+    private final RemoteClients clients;
+    private final Queue<Integer> idleClients = new ConcurrentLinkedQueue<>();
+
+    /** The nodes exit with this JVM, even if the constructor fails. */
+    RemoteTarget(Path directory, Path cli, int basePort, int count) throws IOException, InterruptedException {
+        nodes = new StandaloneNodes(cli, directory.resolve("testnet"), NODES, basePort, List.of());
+        nodes.start(Map.of());
+        clients = new RemoteClients(GenesisCodec.chainId(nodes.genesis()), new BftEngine(), nodes.gateways(), count);
+        clients.fund();
+        IntStream.range(0, count).forEach(idleClients::add);
+    }
+
+    @Override
+    public CompletableFuture<?> write(long number) {
+        int client = idleClients.remove();
+        return clients.transfer(client).thenRun(() -> idleClients.add(client));
+    }
+
+    @Override
+    public List<String> readBack(long writes) {
+        return clients.stopAndCheck();
+    }
+
+    @Override
+    public void close() {
+        try (nodes) {
+            clients.close();
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package org.tallystick.benchmarks.load.driver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.HdrHistogram.ConcurrentHistogram;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.Tallystick;
+import org.tallystick.contract.store.StoreRecords;
+
+class LoadTargetsTest {
+    @TempDir
+    private Path directory;
+
+    private static WriteLoop write(LoadTarget target, int inFlight, int count) throws InterruptedException {
+        WriteLoop loop = new WriteLoop(target);
+        loop.open(inFlight);
+        loop.write(count, new ConcurrentHistogram(3));
+        loop.drain();
+        return loop;
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(strings = {"log", "kv", "contract", "sqlite"})
+    void everyWriteIsReadBackAndAMissingOneIsReported(String kind) throws Exception {
+        int count = StoreRecords.MAX_PAGE_SIZE + 10;
+        try (LoadTarget target = LoadDriver.open(directory, kind, List.of("100"))) {
+            assertThat(write(target, 100, count).acknowledged()).isEqualTo(count);
+            assertThat(target.readBack(count)).isEmpty();
+            assertThat(target.readBack(count + 1)).hasSize(1);
+        }
+    }
+
+    @Tag("slow")
+    @Test
+    void appendsAtAnotherIndexAreCounted() {
+        try (LogTarget target = new LogTarget(List.of(Tallystick.open(directory)))) {
+            target.write(1).join();
+            target.write(0).join();
+            assertThat(target.reordered()).isEqualTo(2);
+            assertThat(target.readBack(2)).isEmpty();
+        }
+    }
+
+    @Test
+    void aValueOfAnotherWriteIsReported() {
+        ReadBack readBack = new ReadBack();
+        readBack.check(0, RandomText.of(1));
+        assertThat(readBack.problems(1)).containsExactly("1 values differ from those that were written");
+    }
+
+    @Test
+    void aFailedWriteEndsTheLoad() {
+        LoadTarget failing = new LoadTarget() {
+            @Override
+            public CompletableFuture<?> write(long number) {
+                return CompletableFuture.failedFuture(new IOException("disk full"));
+            }
+
+            @Override
+            public List<String> readBack(long writes) {
+                return List.of();
+            }
+
+            @Override
+            public void close() {}
+        };
+        assertThatThrownBy(() -> write(failing, 1, 1)).hasRootCauseMessage("disk full");
+    }
+}
