@@ -70,6 +70,7 @@ case $command in
     flags="-Xmx512m -XX:+UseSerialGC -Xshare:auto -Xlog:disable -Xlog:all=error:stderr $compiler"
     log_level=warn
     ;;
+# These only direct other JVMs, which use the standalone node's JIT settings.
 'load '* | 'curve '*) flags='-Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1' node_flags=-Dtallystick.node.flags=$compiler ;;
 standalone | 'soak mixed') flags="-Xmx512m -XX:+UseSerialGC $compiler" log_level=warn ;; # for the clients; the CLI's launcher starts the nodes
 # One run is one thread, which is faster when its young objects stay in the processor's caches.

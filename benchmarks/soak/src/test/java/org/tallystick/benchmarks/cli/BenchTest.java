@@ -114,6 +114,7 @@ class BenchTest {
         List<String> commands = new ArrayList<>();
         for (String document : List.of(
                 "CONTRIBUTING.md",
+                "ledger-core/docs/reference/performance.md",
                 "ledger-core/docs/reference/results.md",
                 "ledger-core/docs/extend/workloads.md",
                 "ledger-core/docs/extend/costs.md",
