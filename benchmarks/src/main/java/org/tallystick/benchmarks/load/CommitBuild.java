@@ -42,7 +42,15 @@ record CommitBuild(String name, String classPath, Path cli) {
             Commits.checkOut(id, tree);
             Commits.run(
                     tree,
-                    List.of("mvn", "-B", "-q", "-Dmaven.test.skip=true", "-pl", "benchmarks," + EMBEDDED, "-am", "package"));
+                    List.of(
+                            "mvn",
+                            "-B",
+                            "-q",
+                            "-Dmaven.test.skip=true",
+                            "-pl",
+                            "benchmarks," + EMBEDDED,
+                            "-am",
+                            "package"));
             Files.createDirectories(marker);
         }
         // Only the driver comes from this checkout.

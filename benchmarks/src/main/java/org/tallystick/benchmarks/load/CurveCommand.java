@@ -65,7 +65,10 @@ public final class CurveCommand implements Callable<Integer> {
     @Option(names = "--duration", paramLabel = "TIME", description = "The measurement of a point. Default: 6s.")
     private Duration duration = Duration.ofSeconds(6);
 
-    @Option(names = "--warmup", paramLabel = "TIME", description = "The longest wait for the JIT to settle. Default: 70s.")
+    @Option(
+            names = "--warmup",
+            paramLabel = "TIME",
+            description = "The longest wait for the JIT to settle. Default: 70s.")
     private Duration warmup = Duration.ofSeconds(70);
 
     private final Chart chart = new Chart("Appends of 256 bytes on four nodes", "appends per second", "latency, ms")

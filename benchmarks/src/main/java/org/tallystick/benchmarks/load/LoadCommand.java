@@ -51,10 +51,16 @@ public final class LoadCommand implements Callable<Integer> {
             description = "Any of ${COMPLETION-CANDIDATES}. Default: all but volume.")
     private Set<LoadScenario> scenarios = EnumSet.complementOf(EnumSet.of(LoadScenario.VOLUME));
 
-    @Option(names = "--rounds", paramLabel = "N", description = "Measurements of each commit. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            description = "Measurements of each commit. Default: ${DEFAULT-VALUE}.")
     private int rounds = 3;
 
-    @Option(names = "--duration", paramLabel = "TIME", description = "The length of a measurement. Default: 5s; 10s for log-cluster.")
+    @Option(
+            names = "--duration",
+            paramLabel = "TIME",
+            description = "The length of a measurement. Default: 5s; 10s for log-cluster.")
     private Optional<Duration> duration = Optional.empty();
 
     @Option(

@@ -23,7 +23,8 @@ final class LoadReport {
     /** Whether every write was read back, and every measured target is met. */
     boolean hasPassed() {
         return problems().isEmpty()
-                && results.entrySet().stream().allMatch(result -> result.getKey().isMetBy(result.getValue()));
+                && results.entrySet().stream()
+                        .allMatch(result -> result.getKey().isMetBy(result.getValue()));
     }
 
     private List<String> problems() {

@@ -14,7 +14,8 @@ import tools.jackson.databind.JsonNode;
  * @param commit the {@linkplain CommitBuild#name name} of the commit
  * @param warmup empty for a scenario without one
  */
-record LoadRun(LoadScenario scenario, String commit, Optional<JsonNode> warmup, List<JsonNode> rounds, JsonNode summary) {
+record LoadRun(
+        LoadScenario scenario, String commit, Optional<JsonNode> warmup, List<JsonNode> rounds, JsonNode summary) {
     boolean isOfCheckout() {
         return commit.equals(CommitBuild.CHECKOUT);
     }

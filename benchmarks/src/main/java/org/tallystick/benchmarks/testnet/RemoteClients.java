@@ -58,7 +58,8 @@ public final class RemoteClients implements AutoCloseable {
                     .gateways(List.of(gateway))
                     .connect()));
             issuer = ledgers.get(0).account(newKey());
-            asset = PortableCalls.call(issuer, new Issue(SYMBOL, issuer.id(), ONE)).join();
+            asset = PortableCalls.call(issuer, new Issue(SYMBOL, issuer.id(), ONE))
+                    .join();
         } catch (RuntimeException e) {
             ledgers.forEach(RemoteLedger::close);
             throw e;
@@ -130,7 +131,8 @@ public final class RemoteClients implements AutoCloseable {
         loops.forEach(CompletableFuture::join);
         for (RemoteLedger ledger : ledgers) {
             // A client reads its own writes, so after this call its node has all transfers.
-            PortableCalls.call(ledger.account(newKey()), new Issue(SYMBOL, issuer.id(), ONE)).join();
+            PortableCalls.call(ledger.account(newKey()), new Issue(SYMBOL, issuer.id(), ONE))
+                    .join();
             List<CompletableFuture<Amount>> balances = accounts.stream()
                     .map(account -> ledger.query(new BalanceOf(asset, account.id())))
                     .toList();

@@ -20,7 +20,18 @@ class LoadReportTest {
                 .mapToObj(rate -> Json.parse(Json.text(Map.of("per_s", rate, "jit_share", 0))))
                 .toList();
         Map<String, Object> summary = Map.of(
-                "p50_ms", p50, "p99_ms", 30, "writes", 10, "disk_bytes", 6_000, "reordered", reordered, "problems", List.of());
+                "p50_ms",
+                p50,
+                "p99_ms",
+                30,
+                "writes",
+                10,
+                "disk_bytes",
+                6_000,
+                "reordered",
+                reordered,
+                "problems",
+                List.of());
         return new LoadRun(scenario, commit, Optional.empty(), rounds, Json.parse(Json.text(summary)));
     }
 

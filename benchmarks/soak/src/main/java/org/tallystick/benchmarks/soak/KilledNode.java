@@ -1,17 +1,28 @@
 package org.tallystick.benchmarks.soak;
 
 import java.nio.file.Path;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.AppendOnlyLog;
+import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.testkit.TokenCalls;
 
-/** A single validator under load that prints acknowledged transactions until it is killed. */
+/** A single validator under load that prints acknowledged transactions and writes until it is killed. */
 final class KilledNode {
+    /** The line for an append or put that has failed. */
+    static final String FAILED = "FAILED";
+
+    /** The line for an acknowledged write: its kind, its id, and its index or version. A truncated line does not match. */
+    static final Pattern WRITE = Pattern.compile("(append|put) (\\d+) (\\d+);");
+
     private static final int CALLS = 64;
+    private static final int WRITES_IN_FLIGHT = 1_000;
 
     private final AccountClient account;
     private final AtomicInteger number = new AtomicInteger();
@@ -29,7 +40,27 @@ final class KilledNode {
         for (int i = 0; i < CALLS; i++) {
             node.call();
         }
-        Thread.currentThread().join(); // until it is killed
+        writeUntilKilled(ledger, Integer.parseInt(args[2]));
+    }
+
+    /** All runs write with the node's account, so that a run also meets the transactions that the previous one has left. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the callbacks handle every outcome
+    private static void writeUntilKilled(Ledger ledger, int run) throws InterruptedException {
+        AppendOnlyLog log = ledger.log(WriteHistory.NAME);
+        KeyValueStore store = ledger.keyValueStore(WriteHistory.NAME);
+        Semaphore slots = new Semaphore(WRITES_IN_FLIGHT);
+        for (long id = WriteHistory.firstIdOf(run); ; id++) {
+            long write = id;
+            slots.acquire(2);
+            log.append(WriteHistory.textOf(id)).whenComplete((index, fault) -> {
+                println(fault == null ? "append " + write + " " + index + ";" : FAILED);
+                slots.release();
+            });
+            store.put(Long.toString(id), WriteHistory.textOf(id)).whenComplete((version, fault) -> {
+                println(fault == null ? "put " + write + " " + version + ";" : FAILED);
+                slots.release();
+            });
+        }
     }
 
     private void call() {

@@ -198,7 +198,10 @@ public final class LoadDriver {
 
     private static Map<String, Object> percentiles(Histogram latencies) {
         return new TreeMap<>(Map.of(
-                "p50_ms", latencies.getValueAtPercentile(50) / 1e3, "p99_ms", latencies.getValueAtPercentile(99) / 1e3));
+                "p50_ms",
+                latencies.getValueAtPercentile(50) / 1e3,
+                "p99_ms",
+                latencies.getValueAtPercentile(99) / 1e3));
     }
 
     private static Histogram newHistogram() {

@@ -14,7 +14,8 @@ public final class NotesContract extends RecordContract {
     private static final int PAGE_SIZE = 100;
 
     /** Stores a note under its number, and returns that number. */
-    public record Write(long number, @MaxBytes(RandomText.BYTES) String text) implements Call<Long> {}
+    public record Write(
+            long number, @MaxBytes(RandomText.BYTES) String text) implements Call<Long> {}
 
     /** Returns a page of the notes after a number. */
     public record Read(long after) implements Query<List<Note>> {}
@@ -23,7 +24,8 @@ public final class NotesContract extends RecordContract {
     public record Written(long number) implements Event {}
 
     /** A stored note. */
-    public record Note(long number, @MaxBytes(RandomText.BYTES) String text) {}
+    public record Note(
+            long number, @MaxBytes(RandomText.BYTES) String text) {}
 
     private final StateMap<Long, Note> notes = table("notes", Long.class, Note.class);
 
