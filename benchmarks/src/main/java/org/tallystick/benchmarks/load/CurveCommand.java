@@ -40,7 +40,9 @@ import tools.jackson.databind.JsonNode;
 public final class CurveCommand implements Callable<Integer> {
     private static final int NODES = 4;
     private static final String LOOPBACK = "loopback";
-    private static final int WARMUP_IN_FLIGHT = 1_000;
+
+    /** Few writes in flight warm up the code that runs for each block, and many the code for each entry. */
+    private static final List<Integer> WARMUP_IN_FLIGHT = List.of(10, 1_000);
 
     @Spec
     private CommandSpec spec;
@@ -68,8 +70,8 @@ public final class CurveCommand implements Callable<Integer> {
     @Option(
             names = "--warmup",
             paramLabel = "TIME",
-            description = "The longest wait for the JIT to settle. Default: 70s.")
-    private Duration warmup = Duration.ofSeconds(70);
+            description = "The longest wait for the JIT to settle. Default: 80s.")
+    private Duration warmup = Duration.ofSeconds(80);
 
     private final Chart chart = new Chart("Appends of 256 bytes on four nodes", "appends per second", "latency, ms")
             .logarithmic(true, true)
@@ -136,8 +138,12 @@ public final class CurveCommand implements Callable<Integer> {
 
     private Map<String, Object> sweep(String network, DriverProcess writer) throws IOException {
         PrintWriter console = spec.commandLine().getOut();
-        JsonNode warmed = writer.ask("warm " + WARMUP_IN_FLIGHT + " " + warmup.toMillis());
-        console.println(network + ": warmed up for " + LoadReport.describeWarmup(warmed));
+        List<JsonNode> warmups = new ArrayList<>();
+        for (int inFlight : WARMUP_IN_FLIGHT) {
+            JsonNode response = writer.ask("warm " + inFlight + " " + warmup.toMillis() / WARMUP_IN_FLIGHT.size());
+            warmups.add(response);
+            console.println(network + ": warmed up for " + LoadReport.describeWarmup(response));
+        }
         Map<Integer, JsonNode> points = new LinkedHashMap<>();
         for (int inFlight : steps) {
             JsonNode point = writer.ask("measure " + inFlight + " " + duration.toMillis());
@@ -161,6 +167,6 @@ public final class CurveCommand implements Callable<Integer> {
         if (summary.get("reordered").asLong() > 0) {
             problems.add(network + ": " + summary.get("reordered") + " appends are out of order");
         }
-        return new TreeMap<>(Map.of("warmup", warmed, "by_in_flight", points, "summary", summary));
+        return new TreeMap<>(Map.of("warmups", warmups, "by_in_flight", points, "summary", summary));
     }
 }

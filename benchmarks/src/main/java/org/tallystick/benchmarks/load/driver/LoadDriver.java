@@ -141,9 +141,9 @@ public final class LoadDriver {
     /** The rate counts the writes that end in the period. The latencies are of those that start in it, however late they end. */
     private Map<String, Object> measure(int inFlight, Duration duration) throws InterruptedException {
         Histogram latencies = newHistogram();
-        CpuUsage before = CpuUsage.of(processes);
         loop.open(inFlight);
         loop.writeFor(duration.dividedBy(LEAD_IN_DIVISOR), newHistogram());
+        CpuUsage before = CpuUsage.of(processes);
         long start = System.nanoTime();
         long earlier = loop.acknowledged();
         loop.writeFor(duration, latencies);
@@ -168,7 +168,9 @@ public final class LoadDriver {
         allLatencies.add(latencies);
         Map<String, Object> fields = percentiles(latencies);
         fields.put("per_s", rate);
-        fields.put("jit_share", CpuUsage.of(processes).compilerShareSince(before));
+        CpuUsage after = CpuUsage.of(processes);
+        fields.put("jit_share", after.compilerShareSince(before));
+        fields.put("cpu_ms_per_write", (after.total() - before.total()) / 1e6 / Math.max(1, latencies.getTotalCount()));
         return fields;
     }
 
