@@ -69,6 +69,7 @@ final class ProjectionWorker {
     private final Runnable writer;
     private final Executor preemptionExecutor;
     private final SchemaSize size;
+    private final WriterPacer pacer = new WriterPacer();
     private final CountDownLatch closing = new CountDownLatch(1); // signals the writer to stop
     private final CountDownLatch ended = new CountDownLatch(1);
     private final AtomicBoolean parked = new AtomicBoolean(true);
@@ -103,6 +104,7 @@ final class ProjectionWorker {
 
     /** Returns the time since the database last had all final blocks. Only for a lagging database; wakes the worker. */
     Duration behindFor() {
+        pacer.onLagRead();
         wake();
         return Duration.ofNanos(runtime.nanoTime() - caughtUpAt);
     }
@@ -113,6 +115,11 @@ final class ProjectionWorker {
             wake();
         }
         return size.bytes();
+    }
+
+    /** Keeps the tables fresh for the next query. */
+    void onQuery() {
+        pacer.onQuery();
     }
 
     /** Makes the writer look for missing tables and columns. */
@@ -284,10 +291,21 @@ final class ProjectionWorker {
                     break;
                 }
                 // After close, one more round saves the next start from reading the entire state.
-                isLastRound = pause(POLL_MS);
+                isLastRound = isBehind && isSound && mayBatch(sql) ? awaitBatch() : pause(POLL_MS);
             }
         }
         return SliceEnd.CLOSED;
+    }
+
+    /** A tenant would keep its slot from others, and the sweeps for derived rows are scheduled in steps. */
+    private boolean mayBatch(SqlSession sql) {
+        return !sql.isPostgres() && !target.isTenant() && target.derived().isEmpty();
+    }
+
+    private boolean awaitBatch() {
+        return pacer.awaitBatch(
+                () -> pause(POLL_MS),
+                () -> ledger.state().changes(status.verified().height() + 1, Integer.MAX_VALUE));
     }
 
     /** Records a failure in the status, and logs it unless it repeats the previous one. */

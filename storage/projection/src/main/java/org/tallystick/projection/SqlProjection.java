@@ -434,6 +434,7 @@ public final class SqlProjection implements Projection {
         } else if (table == null || table.decoder().isEmpty()) {
             throw new IllegalArgumentException(selection.contract() + " has no table or event " + selection.name());
         }
+        projectionWorker.onQuery();
         if (table.isDeferred()) {
             SqlSelect.validate(table, selection);
             return emptyPage(table, now.verified());
