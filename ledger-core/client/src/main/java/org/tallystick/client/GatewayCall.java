@@ -29,7 +29,11 @@ record GatewayCall<T>(
     static final int SMALL_RESPONSE_BYTES = 1 << 20;
 
     /** A request body. */
-    record Payload(String mediaType, Bytes bytes) {}
+    record Payload(String mediaType, Bytes bytes) {
+        static Payload binary(Bytes bytes) {
+            return new Payload("application/octet-stream", bytes);
+        }
+    }
 
     /**
      * The origin of a response.
@@ -61,7 +65,7 @@ record GatewayCall<T>(
 
     /** A POST request below {@code /v1/encoded/}. */
     static <T> GatewayCall<T> post(String path, Bytes body, ContentDecoder<T> decoder) {
-        return encoded(path, Optional.of(new Payload("application/octet-stream", body)), decoder);
+        return encoded(path, Optional.of(Payload.binary(body)), decoder);
     }
 
     private static <T> GatewayCall<T> encoded(String path, Optional<Payload> content, ContentDecoder<T> decoder) {

@@ -51,6 +51,14 @@ final class GatewayEndpoint {
         return request;
     }
 
+    /** Builds a request that requires a block: a POST if it has content, and otherwise a GET. May block likewise. */
+    HttpRequest request(String path, long minHeight, Optional<GatewayCall.Payload> content) {
+        HttpRequest.Builder request = request(path).header("ledger-min-height", Long.toString(minHeight));
+        content.ifPresent(payload -> request.header("content-type", payload.mediaType())
+                .POST(HttpRequest.BodyPublishers.ofByteArray(payload.bytes().toArray())));
+        return request.build();
+    }
+
     private String authorizationOf(ClientSettings.ReaderKeys reader) {
         synchronized (signing) {
             long now = runtime.wallClockMillis();

@@ -33,16 +33,24 @@ final class GatewayPool {
     private final NodeRuntime runtime;
     private final Executor executor;
     private final HttpTransport transport;
+    private final SubmissionBatcher batcher;
     private final List<GatewayEndpoint> endpoints;
     private final ReportedHeights heights;
     private volatile ResponseContext lastResponse;
     private volatile GatewayEndpoint current;
 
-    GatewayPool(ClientSettings settings, NodeRuntime runtime, Executor executor, HttpTransport transport) {
+    /** @param callbacks runs the application's callbacks */
+    GatewayPool(
+            ClientSettings settings,
+            NodeRuntime runtime,
+            Executor executor,
+            Executor callbacks,
+            HttpTransport transport) {
         this.settings = settings;
         this.runtime = runtime;
         this.executor = executor;
         this.transport = transport;
+        this.batcher = new SubmissionBatcher(transport, executor, callbacks, settings.attemptTimeout());
         this.endpoints = settings.gateways().stream()
                 .map(address -> new GatewayEndpoint(address, settings, runtime))
                 .toList();
@@ -55,7 +63,18 @@ final class GatewayPool {
      * starts after the timeout, which includes the wait for the limiter.
      */
     <T> CompletableFuture<T> execute(GatewayCall<T> call, RequestLimiter limiter) {
-        Attempts<T> attempts = new Attempts<>(call);
+        return start(new Attempts<>(call, /* mayShare= */ false), limiter);
+    }
+
+    /**
+     * Like {@link #execute}, for the submission of a transaction. Its first attempt may share a request with others. Retries
+     * do not, so that a proxy which buffers responses cannot hold them back behind a stuck transaction again.
+     */
+    <T> CompletableFuture<T> submit(GatewayCall<T> call, RequestLimiter limiter) {
+        return start(new Attempts<>(call, /* mayShare= */ true), limiter);
+    }
+
+    private static <T> CompletableFuture<T> start(Attempts<T> attempts, RequestLimiter limiter) {
         limiter.run(attempts::next, attempts.result);
         return attempts.result;
     }
@@ -115,6 +134,9 @@ final class GatewayPool {
      */
     private record DecodedResponse<T>(T value, Optional<ResponseContext> context) {}
 
+    /** @param instance the gateway's instance id when the attempt started */
+    private record Attempt(GatewayEndpoint gateway, long minHeight, Optional<String> instance, long startedAtNanos) {}
+
     /** The attempts at one request. One runs at a time. */
     private final class Attempts<T> {
         private final CompletableFuture<T> result = new CompletableFuture<>();
@@ -130,9 +152,11 @@ final class GatewayPool {
         private Optional<DecodedResponse<T>> fallback = Optional.empty();
 
         private int pauses;
+        private boolean mayShare;
 
-        Attempts(GatewayCall<T> call) {
+        Attempts(GatewayCall<T> call, boolean mayShare) {
             this.call = call;
+            this.mayShare = mayShare;
         }
 
         void next() {
@@ -162,36 +186,51 @@ final class GatewayPool {
         }
 
         private void send(GatewayEndpoint gateway) {
-            long required = heights.requiredOf(gateway, reports);
-            Optional<String> instance = gateway.instance();
-            HttpRequest.Builder request =
-                    gateway.request(call.path()).header("ledger-min-height", Long.toString(required));
-            call.content()
-                    .ifPresent(content -> request.header("content-type", content.mediaType())
-                            .POST(HttpRequest.BodyPublishers.ofByteArray(
-                                    content.bytes().toArray())));
-            long startedAt = runtime.nanoTime();
-            Duration timeout = settings.attemptTimeout();
-            transport.send(request.build(), call.maxBytes(), timeout).whenComplete((reply, thrown) -> {
-                try {
-                    if (thrown != null) {
-                        throw AttemptFailure.of(thrown);
-                    } else if (!(gateway.needsNewToken(reply, instance) && signedInAgain.add(gateway))) {
-                        onResult(gateway, decode(gateway, reply, required));
-                    }
-                } catch (AttemptFailure failure) {
-                    if (thrown == null && isCatchingUp(gateway, reply, startedAt, required)) {
-                        call.onFailure().accept(failure);
-                        failures.put(gateway, failure);
-                        schedule(CATCH_UP_BACKOFF.jitteredDelay(++pauses, runtime.random()), this::next);
-                        return;
-                    }
-                    onFailure(gateway, startedAt, failure);
-                }
-                if (!result.isDone()) {
-                    executor.execute(this::next);
+            Attempt attempt =
+                    new Attempt(gateway, heights.requiredOf(gateway, reports), gateway.instance(), runtime.nanoTime());
+            if (mayShare) {
+                mayShare = false;
+                share(attempt);
+            } else {
+                HttpRequest request = gateway.request(call.path(), attempt.minHeight(), call.content());
+                transport
+                        .send(request, call.maxBytes(), settings.attemptTimeout())
+                        .whenComplete((reply, thrown) -> onReply(attempt, reply, thrown));
+            }
+        }
+
+        private void share(Attempt attempt) {
+            CompletableFuture<Optional<HttpTransport.Reply>> shared = new CompletableFuture<>();
+            shared.whenComplete((reply, thrown) -> {
+                if (thrown == null && reply.isEmpty()) {
+                    next();
+                } else {
+                    onReply(attempt, thrown == null ? reply.get() : null, thrown);
                 }
             });
+            batcher.offer(attempt.gateway(), call.content().orElseThrow().bytes(), attempt.minHeight(), shared);
+        }
+
+        private void onReply(Attempt attempt, HttpTransport.Reply reply, Throwable thrown) {
+            GatewayEndpoint gateway = attempt.gateway();
+            try {
+                if (thrown != null) {
+                    throw AttemptFailure.of(thrown);
+                } else if (!(gateway.needsNewToken(reply, attempt.instance()) && signedInAgain.add(gateway))) {
+                    onResult(gateway, decode(gateway, reply, attempt.minHeight()));
+                }
+            } catch (AttemptFailure failure) {
+                if (thrown == null && isCatchingUp(gateway, reply, attempt.startedAtNanos(), attempt.minHeight())) {
+                    call.onFailure().accept(failure);
+                    failures.put(gateway, failure);
+                    schedule(CATCH_UP_BACKOFF.jitteredDelay(++pauses, runtime.random()), this::next);
+                    return;
+                }
+                onFailure(gateway, attempt.startedAtNanos(), failure);
+            }
+            if (!result.isDone()) {
+                executor.execute(this::next);
+            }
         }
 
         /** Such a gateway keeps its turn. Otherwise a gateway that reports false heights would get all requests back. */

@@ -28,7 +28,7 @@ final class GatewaySession implements AutoCloseable {
     private static final ThrottledLogger LOG = ThrottledLogger.of(GatewaySession.class);
     private static final int MAX_READS = 32;
 
-    /** A submission occupies a connection until its block is final, so it does not count against the reads. */
+    /** A submission occupies a connection slot until its block is final, so it does not count against the reads. */
     private static final int MIN_SUBMISSIONS = 256;
 
     private final ClientSettings settings;
@@ -63,7 +63,7 @@ final class GatewaySession implements AutoCloseable {
         Executor requests = runtime.callbacks("requests"); // a signer may block
         this.transport = new HttpTransport(
                 runtime, requests, settings.tls(), settings.attemptTimeout().dividedBy(2));
-        this.pool = new GatewayPool(settings, runtime, requests, transport);
+        this.pool = new GatewayPool(settings, runtime, requests, callbacks, transport);
         this.reads = new RequestLimiter(MAX_READS, requests);
         this.submissions = new RequestLimiter(Math.max(MIN_SUBMISSIONS, settings.lanes()), requests);
     }
@@ -106,6 +106,11 @@ final class GatewaySession implements AutoCloseable {
     /** Like {@link #read}, for a request that waits for other nodes. */
     <T> CompletableFuture<T> write(GatewayCall<T> call) {
         return pool.execute(call, submissions).thenCompose(this::afterRefresh);
+    }
+
+    /** Like {@link #write}, for the first submission of a transaction, which may share a request with others. */
+    <T> CompletableFuture<T> submit(GatewayCall<T> call) {
+        return pool.submit(call, submissions).thenCompose(this::afterRefresh);
     }
 
     CompletableFuture<ChainRange> range() {

@@ -71,8 +71,13 @@ final class HttpTransport implements AutoCloseable {
 
     /** Sends a request. The future completes on the executor. */
     CompletableFuture<Reply> send(HttpRequest request, int maxBytes, Duration timeout) {
-        CompletableFuture<HttpResponse<Bytes>> exchange =
-                start(request, head -> new BoundedBuffer(head.statusCode() == 200 ? maxBytes : MAX_PROBLEM_BYTES));
+        return send(request, head -> new BoundedBuffer(maxBytes), timeout);
+    }
+
+    /** Like the other {@code send}, with a handler for the status 200 that must itself limit the size. */
+    CompletableFuture<Reply> send(HttpRequest request, HttpResponse.BodyHandler<Bytes> handler, Duration timeout) {
+        CompletableFuture<HttpResponse<Bytes>> exchange = start(
+                request, head -> head.statusCode() == 200 ? handler.apply(head) : new BoundedBuffer(MAX_PROBLEM_BYTES));
         CompletableFuture<Reply> reply = new CompletableFuture<>();
         Scheduler.Scheduled timer = runtime.schedule(
                 timeout,

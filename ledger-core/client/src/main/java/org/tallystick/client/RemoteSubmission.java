@@ -79,7 +79,8 @@ final class RemoteSubmission {
                         "transactions", TransactionCodec.encode(transaction), this::readResult)
                 .conclusiveIf(answer -> answer instanceof SubmitResult.Final || isConflict(answer))
                 .reportingTo(failure -> mayBePending = mayBePending || failure.mayHaveArrived());
-        session.write(call).whenComplete((answer, failure) -> {
+        CompletableFuture<SubmitResult> response = pauses == 0 ? session.submit(call) : session.write(call);
+        response.whenComplete((answer, failure) -> {
             if (failure == null) {
                 onAnswer(answer);
             } else {

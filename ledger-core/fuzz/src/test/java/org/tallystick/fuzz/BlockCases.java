@@ -28,6 +28,7 @@ import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.EncodedReceipts;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.codec.ReceiptCodec;
+import org.tallystick.internal.remote.SharedRequestCodec;
 import org.tallystick.internal.remote.WireCodec;
 import org.tallystick.internal.sync.SnapshotCases;
 import org.tallystick.model.Bytes;
@@ -136,6 +137,7 @@ final class BlockCases {
                         "result of a submission",
                         out -> WireCodec.write(new SubmitResult.Final(receipt), out),
                         in -> WireCodec.readSubmitResult(in, id)),
+                sharedResponse(),
                 response(
                         "status",
                         out -> WireCodec.write(new TransactionStatus.Dropped("expired"), out),
@@ -152,6 +154,18 @@ final class BlockCases {
                         "history",
                         out -> WireCodec.write(new WireCodec.HistoryAnswer(Optional.of(page), false, ""), out),
                         WireCodec::readHistoryAnswer));
+    }
+
+    private static FuzzCase sharedResponse() {
+        Bytes seed = WireCodec.encode(out -> {
+            SharedRequestCodec.write(new SharedRequestCodec.PartResponse(1, 200, Bytes.utf8("final")), out);
+            SharedRequestCodec.write(new SharedRequestCodec.PartResponse(0, 429, Bytes.EMPTY), out);
+        });
+        return FuzzCase.of("shared response", List.of(seed), input -> {
+            List<SharedRequestCodec.PartResponse> parts = new ArrayList<>();
+            new SharedRequestCodec.ResponseReader(SharedRequestCodec.MAX_PARTS, 1 << 20)
+                    .read(input.toBuffer(), parts::add);
+        });
     }
 
     private static FuzzCase response(String name, Consumer<CanonicalWriter> seed, CanonicalReader.Part<?> reader) {

@@ -40,6 +40,7 @@ import org.tallystick.gateway.internal.routes.StaticFiles;
 import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.GatewayCapacity;
 import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.remote.SharedRequestCodec;
 import org.tallystick.internal.remote.WireCodec;
 import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.Bytes;
@@ -150,6 +151,10 @@ public final class GatewayCases {
                 .encode(new TokenContract.BalanceOf(SampleLedger.ASSET, SampleLedger.ACCOUNT));
         return List.of(
                 encoded("transactions", out -> out.raw(TransactionCodec.encode(transaction))),
+                encoded(
+                        "submissions",
+                        out -> out.raw(
+                                SharedRequestCodec.encodeRequest(List.of(TransactionCodec.encode(transaction), call)))),
                 encoded(
                         "quotes",
                         out -> WireCodec.write(

@@ -11,7 +11,7 @@ enum RouteClass {
             "GET /health/(live|ready)",
             "GET /v1/(genesis|contracts|openapi.json|encoded/ledger|encoded/head)",
             "GET /v1/proofs/(epochs|schemas/[^/]+|history/[^/]+|anchors/[^/]+)",
-            "POST /v1/(transactions|checks|packages|encoded/transactions|encoded/sequence-proofs|deposits/.+)",
+            "POST /v1/(transactions|checks|packages|encoded/transactions|encoded/submissions|encoded/sequence-proofs|deposits/.+)",
             "\\w+ /relay/.+"),
     /** The sequence numbers and fee estimates of an account. */
     SENDER(

@@ -11,6 +11,8 @@ enum ConnectionStage {
     READING,
     /** Waits for the reply. */
     WORKING,
+    /** Writes the responses to the parts of a shared request, as they become ready. */
+    SHARING,
     /** Delays the response to a rate-limited client. */
     DELAYING,
     /** Writes a complete response. */
@@ -27,7 +29,7 @@ enum ConnectionStage {
 
     /** Whether bytes may still be buffered in the kernel for a client that is not reading. */
     boolean isSending() {
-        return this == WRITING || this == STREAMING;
+        return this == WRITING || this == SHARING || this == STREAMING;
     }
 
     /** @param request empty until a head has been read and routed */
@@ -37,6 +39,7 @@ enum ConnectionStage {
         return switch (this) {
             case READING -> isUpload ? timeouts.upload(request.get().progress().bodySize()) : timeouts.request();
             case WORKING -> isUpload || hasSubmitted ? timeouts.finality() : timeouts.request();
+            case SHARING -> timeouts.finality();
             case DELAYING -> PENALTY_DELAY;
             case LINGERING -> LINGER_TIME;
             case IDLE, WRITING, STREAMING -> timeouts.idle();

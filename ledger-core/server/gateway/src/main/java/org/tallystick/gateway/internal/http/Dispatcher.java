@@ -1,7 +1,9 @@
 package org.tallystick.gateway.internal.http;
 
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -17,6 +19,7 @@ import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.response.Download;
 import org.tallystick.gateway.internal.response.GatewayReply;
 import org.tallystick.gateway.internal.response.HttpProblem;
+import org.tallystick.gateway.internal.response.RequestParts;
 import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.routes.RouteAccess;
 import org.tallystick.gateway.internal.routes.RouteTable;
@@ -94,7 +97,7 @@ final class Dispatcher {
      * regardless of the outcome.
      */
     CompletableFuture<AdmittedRequest> admit(GatewayRequest head, RequestProgress progress) {
-        progress.reply().whenComplete((reply, failure) -> charges.chargeRequest(progress, Optional.ofNullable(reply)));
+        chargeAtEnd(progress);
         return CompletableFuture.completedFuture(head)
                 .thenApply(routes::match)
                 .thenCompose(match -> authorize(match, progress))
@@ -107,6 +110,27 @@ final class Dispatcher {
                         progress.reply().completeExceptionally(failure);
                     }
                 });
+    }
+
+    private void chargeAtEnd(RequestProgress progress) {
+        progress.reply().whenComplete((reply, failure) -> charges.chargeRequest(progress, Optional.ofNullable(reply)));
+    }
+
+    /** Turns the parts of a shared request into requests of the same reader. {@link #work} checks the budget for each. */
+    List<AdmittedRequest> split(AdmittedRequest shared, RequestParts parts) {
+        AuthorizedRequest whole = shared.request();
+        RouteMatch match = routes.match(whole.head().withPath(parts.path()));
+        List<AdmittedRequest> requests = new ArrayList<>();
+        for (Bytes body : parts.bodies()) {
+            RequestProgress progress = new RequestProgress(whole.payer());
+            progress.setBodySize(body.size());
+            progress.setBody(body.toArray());
+            progress.setHadBudget(whole.progress().hadBudget());
+            chargeAtEnd(progress);
+            requests.add(new AdmittedRequest(
+                    match, new AuthorizedRequest(match.head(), whole.reader(), whole.payer(), progress)));
+        }
+        return requests;
     }
 
     /** Maps an exception to an error response. Unexpected exceptions are logged. */

@@ -32,6 +32,7 @@ import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.response.MediaTypes;
 import org.tallystick.gateway.internal.response.ProblemType;
+import org.tallystick.gateway.internal.response.RequestParts;
 import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.shares.GatewayCapacity;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
@@ -268,6 +269,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         try {
             if (reply instanceof EventStream stream) {
                 startStream(incoming, stream);
+            } else if (reply instanceof RequestParts parts) {
+                startParts(incoming, parts);
             } else if (reply instanceof Download download) {
                 startDownload(incoming, download);
             } else {
@@ -353,15 +356,59 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         writer.writeChunks(pieces, this::abort);
     }
 
+    /** The parts start in their order. Each takes a connection slot, as it would alone, which may evict this connection. */
+    private void startParts(IncomingRequest incoming, RequestParts shared) {
+        List<AdmittedRequest> parts =
+                site.dispatcher().split(incoming.admitted().orElseThrow(), shared);
+        List<RequestProgress> progress =
+                parts.stream().map(AdmittedRequest::progress).toList();
+        incoming.setParts(progress);
+        enter(ConnectionStage.SHARING);
+        if (lease.holdSlots(parts.size())) {
+            boolean staysOpen = writer.startShared(incoming.head(), mayStayOpen());
+            new SharedResponseWriter(progress, channel, lease, new PartListener(staysOpen)).start();
+            parts.forEach(site.dispatcher()::work);
+        }
+    }
+
+    private final class PartListener implements SharedResponseWriter.SharedResponseListener {
+        private final boolean staysOpen;
+
+        PartListener(boolean staysOpen) {
+            this.staysOpen = staysOpen;
+        }
+
+        @Override
+        public GatewayResponse responseTo(Throwable failure) {
+            HttpProblem problem = site.dispatcher().problemOf(failure);
+            services.capacity().countRejection(payer(), problem);
+            return problem.toResponse();
+        }
+
+        @Override
+        public void onWritten() {
+            HttpConnection.this.onWritten(staysOpen);
+        }
+
+        @Override
+        public void abort() {
+            HttpConnection.this.abort();
+        }
+    }
+
     private void writeDelayed(GatewayResponse response) {
         delayedResponse = Optional.of(response);
         enter(ConnectionStage.DELAYING);
     }
 
     private void write(GatewayResponse response) {
-        boolean staysOpen = head.filter(HttpUtil::isKeepAlive).isPresent() && !limiter.isDiscarding();
+        boolean staysOpen = mayStayOpen();
         enter(ConnectionStage.WRITING);
         writer.write(head, response, staysOpen, () -> onWritten(staysOpen));
+    }
+
+    private boolean mayStayOpen() {
+        return head.filter(HttpUtil::isKeepAlive).isPresent() && !limiter.isDiscarding();
     }
 
     private void onWritten(boolean staysOpen) {
@@ -389,10 +436,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
     }
 
     private void dropRequest() {
-        request.ifPresent(incoming -> {
-            incoming.dropBody();
-            incoming.progress().end();
-        });
+        request.ifPresent(IncomingRequest::end);
         request = Optional.empty();
     }
 
@@ -428,6 +472,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
             case READING ->
                 reject(new HttpProblem(ProblemType.TOO_SLOW, "a request must arrive within " + limitMillis + " ms"));
             case WORKING -> request.orElseThrow().timeOut("no response within " + limitMillis + " ms");
+            case SHARING -> {
+                enter(ConnectionStage.WRITING); // for a client that does not read
+                request.orElseThrow().timeOut("no response within " + limitMillis + " ms");
+            }
             case DELAYING -> write(delayedResponse.orElseThrow());
             case WRITING, STREAMING, LINGERING -> abort();
         }

@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import java.io.ByteArrayOutputStream;
+import java.util.List;
 import java.util.Optional;
 import org.tallystick.gateway.internal.http.Dispatcher.AdmittedRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
@@ -25,6 +26,7 @@ final class IncomingRequest {
     private ByteArrayOutputStream body = new ByteArrayOutputStream();
     private int chunks;
     private Optional<AdmittedRequest> admitted = Optional.empty();
+    private List<RequestProgress> parts = List.of();
 
     IncomingRequest(HttpRequest head, RequestProgress progress, GatewayCapacity.Lease lease) {
         this.head = head;
@@ -92,12 +94,29 @@ final class IncomingRequest {
         dropBody();
     }
 
-    /** A submitted transaction may still be finalised, so its outcome is indeterminate rather than a failure. */
+    /** Makes the parts of a shared request time out and end with it. */
+    void setParts(List<RequestProgress> parts) {
+        this.parts = parts;
+    }
+
     void timeOut(String detail) {
-        GatewayResponse response = transaction()
+        timeOut(progress, detail);
+        parts.forEach(part -> timeOut(part, detail));
+    }
+
+    /** A submitted transaction may still be finalised, so its outcome is indeterminate rather than a failure. */
+    private static void timeOut(RequestProgress progress, String detail) {
+        GatewayResponse response = progress.transaction()
                 .map(id -> SubmitRoute.indeterminate(id, detail))
                 .orElseGet(() -> HttpProblem.timeout(detail).toResponse());
         progress.reply().complete(response);
+    }
+
+    /** Called when the response has been written or the connection has closed. */
+    void end() {
+        dropBody();
+        progress.end();
+        parts.forEach(RequestProgress::end);
     }
 
     /** Frees the buffer of the body. */

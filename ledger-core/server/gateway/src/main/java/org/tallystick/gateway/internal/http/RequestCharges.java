@@ -6,6 +6,7 @@ import org.tallystick.gateway.internal.response.GatewayReply;
 import org.tallystick.gateway.internal.response.GatewayResponse;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.HttpStatus;
+import org.tallystick.gateway.internal.response.RequestParts;
 import org.tallystick.gateway.internal.shares.GatewayCapacity;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
@@ -35,14 +36,16 @@ final class RequestCharges {
      * @param reply empty if the request has failed, or its client has disconnected
      */
     void chargeRequest(RequestProgress progress, Optional<GatewayReply> reply) {
-        if (progress.madeFinal() && progress.bodySize() <= GatewayCapacity.FREE_BYTES) {
+        boolean isChargedByPart = reply.isPresent() && reply.get() instanceof RequestParts;
+        if (isChargedByPart || (progress.madeFinal() && progress.bodySize() <= GatewayCapacity.FREE_BYTES)) {
             return;
         }
         long bytes = progress.bodySize();
         if (reply.isPresent() && reply.get() instanceof GatewayResponse response) {
             bytes += response.body().size();
         }
-        double baseMillis = progress.transaction().isPresent() ? WASTED_TRANSACTION_MILLIS : REQUEST_MILLIS;
+        boolean isWasted = progress.transaction().isPresent() && !progress.madeFinal();
+        double baseMillis = isWasted ? WASTED_TRANSACTION_MILLIS : REQUEST_MILLIS;
         double millis = baseMillis + bytes / BYTES_PER_MILLI;
         if (progress.hadBudget()) {
             budgets.charge(progress.payer(), millis);

@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.internal.response.GatewayResponse;
 import org.tallystick.gateway.internal.response.HttpStatus;
+import org.tallystick.gateway.internal.response.MediaTypes;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.SafeText;
 
@@ -63,14 +64,38 @@ final class ResponseWriter {
 
     /** Writes the head of an event stream or a download, and tells proxies not to buffer what follows. */
     void startStream(HttpRequest head, String mediaType, Map<String, String> headers) {
+        HttpResponse response = headOfStream(head, mediaType, headers);
+        HttpUtil.setKeepAlive(response, false);
+        channel.writeAndFlush(response);
+    }
+
+    /**
+     * Queues the head of the response to a shared request, which leaves with the first content. Returns whether the connection
+     * stays open afterwards.
+     */
+    boolean startShared(HttpRequest head, boolean mayStayOpen) {
+        HttpResponse response = headOfStream(head, MediaTypes.BINARY, Map.of());
+        boolean staysOpen = mayStayOpen && HttpUtil.isTransferEncodingChunked(response);
+        setKeepAlive(response, staysOpen);
+        channel.write(response);
+        return staysOpen;
+    }
+
+    private HttpResponse headOfStream(HttpRequest head, String mediaType, Map<String, String> headers) {
         HttpResponse response = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
         addCommonHeaders(Optional.of(head), response.headers(), mediaType);
         headers.forEach(response.headers()::set);
         boolean supportsChunks = !head.protocolVersion().equals(HttpVersion.HTTP_1_0); // nginx speaks 1.0 by default
         HttpUtil.setTransferEncodingChunked(response, supportsChunks);
-        HttpUtil.setKeepAlive(response, false);
         response.headers().set("x-accel-buffering", "no").set("cache-control", "no-store, no-transform");
-        channel.writeAndFlush(response);
+        return response;
+    }
+
+    private void setKeepAlive(HttpResponse response, boolean staysOpen) {
+        HttpUtil.setKeepAlive(response, staysOpen);
+        if (staysOpen) { // explicit for HTTP/1.0
+            response.headers().set("connection", "keep-alive").set("keep-alive", "timeout=" + keepAlive.toSeconds());
+        }
     }
 
     /**
@@ -88,10 +113,7 @@ final class ResponseWriter {
         if (reply.status() != HttpStatus.NOT_MODIFIED) {
             HttpUtil.setContentLength(response, reply.body().size());
         }
-        HttpUtil.setKeepAlive(response, staysOpen);
-        if (staysOpen) { // explicit for HTTP/1.0
-            headers.set("connection", "keep-alive").set("keep-alive", "timeout=" + keepAlive.toSeconds());
-        }
+        setKeepAlive(response, staysOpen);
         reply.headers().forEach(headers::set);
         addHeadersOfStatus(reply.status(), headers);
         addCommonHeaders(head, headers, reply.mediaType());

@@ -52,6 +52,11 @@ public record GatewayRequest(
         return new QueryStringDecoder(target).rawPath();
     }
 
+    /** Returns a copy for another path. */
+    public GatewayRequest withPath(String other) {
+        return new GatewayRequest(method, other, parameters, headers, gatewayAddresses, address);
+    }
+
     /** Returns a copy with the path parameters that its route extracted. */
     public GatewayRequest withPathParameters(Map<String, String> ofPath) {
         return new GatewayRequest(method, path, parameters.with(ofPath), headers, gatewayAddresses, address);

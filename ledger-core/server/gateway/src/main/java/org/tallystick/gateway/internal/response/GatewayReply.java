@@ -1,4 +1,4 @@
 package org.tallystick.gateway.internal.response;
 
-/** The result of handling a request: a buffered response, a streamed download, or an event stream. */
-public sealed interface GatewayReply permits GatewayResponse, Download, EventStream {}
+/** The result of handling a request: a buffered response, a download, an event stream, or the parts of a shared request. */
+public sealed interface GatewayReply permits GatewayResponse, Download, EventStream, RequestParts {}

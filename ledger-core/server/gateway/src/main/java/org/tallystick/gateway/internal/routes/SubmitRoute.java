@@ -25,10 +25,12 @@ import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.response.MediaTypes;
 import org.tallystick.gateway.internal.response.ProblemType;
+import org.tallystick.gateway.internal.response.RequestParts;
 import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.codec.JsonNode;
+import org.tallystick.internal.remote.SharedRequestCodec;
 import org.tallystick.internal.remote.WireCodec;
 import org.tallystick.internal.schema.JsonValueReader;
 import org.tallystick.model.AccountRecord;
@@ -45,6 +47,7 @@ public final class SubmitRoute {
     /** Large enough for the JSON of an emergency stop or a vote. */
     private static final int MAX_URGENT_BYTES = 8 << 10;
 
+    private static final String ENCODED_PATH = EncodedRoutes.PREFIX + "transactions";
     private static final int HEX_DIGITS_PER_BYTE = 2;
     private static final String SPONSOR_SIGNATURES = "sponsorSignatures";
     private static final Rejection FORGED =
@@ -56,7 +59,7 @@ public final class SubmitRoute {
     private final DocumentMapper documents;
     /**
      * Waiting requests, by the hash of the signed transaction. An entry is removed when its request ends, regardless of the
-     * transaction's outcome, so there is at most one per connection.
+     * transaction's outcome, so there is at most one per connection slot.
      */
     private final Map<Hash, Waiter> waitersByLeaf = new ConcurrentHashMap<>();
 
@@ -77,7 +80,7 @@ public final class SubmitRoute {
     }
 
     public List<Route> routes() {
-        return List.of(submitRoute(), checkRoute(), encodedRoute());
+        return List.of(submitRoute(), checkRoute(), encodedRoute(), sharedRoute());
     }
 
     private Route checkRoute() {
@@ -105,7 +108,7 @@ public final class SubmitRoute {
     }
 
     private Route encodedRoute() {
-        return Route.post(EncodedRoutes.PREFIX + "transactions")
+        return Route.post(ENCODED_PATH)
                 .id("submitEncoded")
                 .summary("For the Java client: submits an encoded transaction and waits until it is final")
                 .accepts(byte[].class)
@@ -115,6 +118,20 @@ public final class SubmitRoute {
                 .respondAsync(
                         ResponseFormat.BINARY,
                         request -> submit(EncodedTransaction.decode(request.takeBytes()), request, true));
+    }
+
+    /** Never urgent: the client then sends each transaction alone. */
+    private static Route sharedRoute() {
+        return Route.post(EncodedRoutes.PREFIX + "submissions")
+                .id("submitEncodedShared")
+                .summary("For the Java client: submits several encoded transactions, and streams the response to each")
+                .accepts(byte[].class)
+                .access(RouteAccess.CLIENT)
+                .on(RouteWorker.INLINE)
+                .respondAsync(
+                        ResponseFormat.BINARY,
+                        request -> CompletableFuture.completedFuture(
+                                new RequestParts(ENCODED_PATH, SharedRequestCodec.decodeRequest(request.takeBytes()))));
     }
 
     /** Returns the response for a transaction whose outcome is unknown, and which may still be finalised. */

@@ -10,7 +10,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
 /**
  * A single-threaded fair queue: serves payers round-robin and charges them for its time. Thread-safe.
  *
- * <p>It rejects nothing. A connection has at most one job here and cancels it on close, so the connection limit bounds the
+ * <p>It rejects nothing. A connection slot has at most one job here and cancels it on close, so the connection limit bounds the
  * queue.
  *
  * <p>TLS handshakes and signature checks must run even for a payer without budget, because a governor may share an attacker's

@@ -104,6 +104,8 @@ public final class GatewayCapacity {
         /** The address to charge unless the current request authenticates; empty once that is decided. */
         private Optional<GatewayPayer> arrivingFrom = Optional.empty();
 
+        private GatewayPayer payerOfSlots; // in its group, if anonymous
+        private int slots = 1;
         private boolean released;
 
         private Lease(GatewayPayer address, Runnable abort) {
@@ -150,10 +152,27 @@ public final class GatewayCapacity {
         private void assign(GatewayPayer next, String groupIfAnonymous) {
             synchronized (GatewayCapacity.this) {
                 payer = next;
+                payerOfSlots = next.isAnonymous() ? next.within(groupIfAnonymous) : next;
                 if (!released) {
-                    GatewayPayer grouped = next.isAnonymous() ? next.within(groupIfAnonymous) : next;
-                    connections.held().put(this, grouped, 1);
+                    connections.held().put(this, payerOfSlots, slots);
                 }
+            }
+        }
+
+        /**
+         * Counts this connection as several, one for each waiting part of a shared request, and evicts as {@link #open} does.
+         * Returns false if this lease has been evicted.
+         */
+        public boolean holdSlots(int count) {
+            synchronized (GatewayCapacity.this) {
+                if (!released && count != slots) {
+                    slots = count;
+                    connections.held().put(this, payerOfSlots, slots);
+                    while (!connections.hasCapacityFor(0)) {
+                        connections.evict(connectionToEvict());
+                    }
+                }
+                return !released;
             }
         }
 

@@ -156,7 +156,7 @@ class DispatcherTest {
     }
 
     @Test
-    void aTransactionCostsFiveMillisecondsUnlessItIsSmallAndBecomesFinal() {
+    void aTransactionCostsFiveMillisecondsUnlessItBecomesFinal() {
         handler = request -> {
             request.progress().setTransaction(Hash.ZERO);
             request.progress().setMadeFinal(true);
@@ -165,6 +165,16 @@ class DispatcherTest {
 
         handler = request -> request.progress().setTransaction(Hash.ZERO);
         assertThat(timesWithinBudget(() -> submit(100))).isEqualTo(200);
+    }
+
+    @Test
+    void aLargeTransactionThatBecomesFinalCostsAsMuchAsAnyRequestOfItsSize() {
+        handler = request -> {
+            request.progress().setTransaction(Hash.ZERO);
+            request.progress().setMadeFinal(true);
+        };
+
+        assertThat(timesWithinBudget(() -> submit(64_000))).isBetween(500, 501);
     }
 
     @Test

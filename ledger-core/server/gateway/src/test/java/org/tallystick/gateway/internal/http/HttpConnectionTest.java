@@ -17,10 +17,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -32,10 +35,12 @@ import org.tallystick.gateway.internal.TestRequests;
 import org.tallystick.gateway.internal.access.AccessScope;
 import org.tallystick.gateway.internal.access.LocalReaders;
 import org.tallystick.gateway.internal.access.ReaderAuthorizer;
+import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.response.Download;
 import org.tallystick.gateway.internal.response.GatewayResponse;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.MediaTypes;
+import org.tallystick.gateway.internal.response.RequestParts;
 import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.routes.RouteAccess;
 import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
@@ -63,6 +68,7 @@ class HttpConnectionTest {
     private final WorkBudgets budgets = new WorkBudgets(100, runtime::nanoTime);
     private final GatewayCapacity capacity = new GatewayCapacity(GatewayLimits.DEFAULT, runtime::nanoTime);
     private final List<WeakReference<GatewayResponse>> largeResponses = new ArrayList<>();
+    private final Map<String, CompletableFuture<GatewayResponse>> parts = new LinkedHashMap<>();
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final HttpConnection connection =
             new ConnectionPipeline(services(), Optional.empty(), runtime).attach(channel, PEER);
@@ -117,11 +123,39 @@ class HttpConnectionTest {
                 open(Route.get("/echo")).respondJson(Object.class, request -> {
                     throw HttpProblem.notFound("x".repeat(LARGE));
                 }),
+                open(Route.post("/shared")).respondAsync(json, HttpConnectionTest::splitAtCommas),
+                open(Route.post("/part")).respondAsync(json, this::startPart),
                 open(Route.get("/hang")).respondAsync(json, request -> new CompletableFuture<>()),
                 open(Route.get("/pending")).respondAsync(json, request -> {
                     request.progress().setTransaction(Hash.ZERO);
                     return new CompletableFuture<>();
                 }));
+    }
+
+    private static CompletableFuture<RequestParts> splitAtCommas(AuthorizedRequest request) {
+        List<Bytes> bodies = Stream.of(request.takeBytes().toUtf8().split(","))
+                .map(Bytes::utf8)
+                .toList();
+        return CompletableFuture.completedFuture(new RequestParts("/part", bodies));
+    }
+
+    /** Acts like a submission, which is free if its body says that it becomes final. */
+    private CompletableFuture<GatewayResponse> startPart(AuthorizedRequest request) {
+        String body = request.takeBytes().toUtf8();
+        request.progress().setTransaction(Hash.ZERO);
+        request.progress().setMadeFinal(body.startsWith("final"));
+        return parts.computeIfAbsent(body, unused -> new CompletableFuture<>());
+    }
+
+    private String share(String bodies) {
+        return send(head("POST /shared", "Content-Length: " + bodies.length()) + bodies);
+    }
+
+    /** Completes a part, and returns what the gateway writes once it has waited for further ones. */
+    private String finish(String part, String response) {
+        parts.get(part).complete(GatewayResponse.ok(MediaTypes.BINARY, Bytes.utf8(response)));
+        channel.advanceTimeBy(1, TimeUnit.MILLISECONDS);
+        return received();
     }
 
     private static Route.RouteBuilder open(Route.RouteBuilder route) {
@@ -212,6 +246,62 @@ class HttpConnectionTest {
         after(MOMENT);
         assertThat(channel.isOpen()).isFalse();
         assertThat(capacityInUse("connections")).isZero();
+    }
+
+    @Test
+    void thePartsOfASharedRequestStartInOrderAndHoldASlotEachUntilTheirResponse() {
+        share("c,a,b");
+        assertThat(parts.keySet()).containsExactly("c", "a", "b");
+        assertThat(capacityInUse("connections")).isEqualTo(3);
+
+        assertThat(finish("b", "of b")).startsWith("HTTP/1.1 200").contains("x-accel-buffering: no", "of b");
+        assertThat(capacityInUse("connections")).isEqualTo(2);
+        assertThat(finish("c", "of c") + finish("a", "of a")).contains("of c").endsWith("of a\r\n0\r\n\r\n");
+
+        assertThat(send(head("GET /health"))).startsWith("HTTP/1.1 200");
+        assertThat(capacityInUse("connections")).isOne();
+    }
+
+    @Test
+    void aSharedRequestCostsWhatItsPartsDo() {
+        budgets.charge(GatewayPayer.of(PEER), 5_000 - 10.5);
+        share("final 1,final 2,wasted 1,wasted 2");
+        List.copyOf(parts.keySet()).forEach(part -> finish(part, "done"));
+        assertThat(budgets.allows(GatewayPayer.of(PEER))).isTrue();
+
+        share("wasted 1,final 3"); // the first is complete already, and uses up the budget
+        assertThat(parts).doesNotContainKey("final 3");
+        assertThat(share("final 4,final 5")).isEmpty();
+        assertThat(after(SECOND)).startsWith("HTTP/1.1 429");
+    }
+
+    @Test
+    void aClientThatDisconnectsPaysForEachWaitingPart() {
+        budgets.charge(GatewayPayer.of(PEER), 5_000 - 14);
+        share("a,b,c");
+        channel.close();
+
+        assertThat(budgets.allows(GatewayPayer.of(PEER))).isFalse();
+        assertThat(capacityInUse("connections")).isZero();
+    }
+
+    @Test
+    void aPartThatIsNotFinalInTimeIsIndeterminate() {
+        share("stuck,quick");
+        finish("quick", "done");
+
+        assertThat(after(TIMEOUT.multipliedBy(3).minus(MOMENT))).isEmpty();
+        assertThat(after(MOMENT)).contains("INDETERMINATE").endsWith("0\r\n\r\n");
+        assertThat(channel.isOpen()).isTrue();
+    }
+
+    @Test
+    void aSharedResponseWithoutMemoryClosesItsConnection() {
+        fillMemory();
+        share("a,b");
+
+        assertThat(finish("a", "x".repeat(LARGE))).doesNotContain("xxx");
+        assertThat(channel.isOpen()).isFalse();
     }
 
     @Test

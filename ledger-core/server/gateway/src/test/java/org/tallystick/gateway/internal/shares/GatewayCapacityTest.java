@@ -39,6 +39,18 @@ class GatewayCapacityTest {
     }
 
     @Test
+    void thePartsOfASharedRequestEvictTheirOwnConnectionBeforeThatOfASmallerPayer() {
+        Channel other = new EmbeddedChannel();
+        open(other, SHARED).moveTo(member("assen", 1));
+        GatewayCapacity.Lease shared = open(new EmbeddedChannel(), SHARED);
+        shared.moveTo(member("assen", 2));
+
+        assertThat(shared.holdSlots(19)).isTrue();
+        assertThat(shared.holdSlots(20)).isFalse();
+        assertThat(other.isOpen()).isTrue();
+    }
+
+    @Test
     void newConnectionsAndPromptResponsesCanTakeMostOfTheAnonymousShare() {
         for (int i = 0; i < 20; i++) {
             open(new EmbeddedChannel(), address((1 + i) + ".0.0.1")).settle();

@@ -1,0 +1,203 @@
+package org.tallystick.client;
+
+import java.net.http.HttpHeaders;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import org.tallystick.client.HttpTransport.Reply;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.remote.SharedRequestCodec;
+import org.tallystick.internal.remote.SharedRequestCodec.PartResponse;
+import org.tallystick.model.Bytes;
+
+/**
+ * Puts the submissions that are ready at the same time into shared requests, in their order. It uses no timer: it sends once
+ * the callbacks that are already queued have run, since those of one block often submit the next calls. Thread-safe; the
+ * {@link RequestLimiter} bounds its queue.
+ */
+final class SubmissionBatcher {
+    private static final String PATH = "encoded/submissions";
+
+    private final HttpTransport transport;
+    private final Executor executor;
+    private final Executor callbacks;
+    private final Duration timeout;
+    private List<Part> waiting = new ArrayList<>(); // guarded by this
+
+    private record Part(
+            GatewayEndpoint gateway, Bytes transaction, long minHeight, CompletableFuture<Optional<Reply>> reply) {
+        /** A refusal may be due to sharing, as with a proxy's size limit, or an urgent call of a rate-limited client. */
+        void complete(Reply response) {
+            boolean isUnprocessed =
+                    response.status() != 200 && !AttemptFailure.of(response).mayHaveArrived();
+            reply.complete(isUnprocessed ? Optional.empty() : Optional.of(response));
+        }
+
+        void sendAlone() {
+            reply.complete(Optional.empty());
+        }
+    }
+
+    SubmissionBatcher(HttpTransport transport, Executor executor, Executor callbacks, Duration timeout) {
+        this.transport = transport;
+        this.executor = executor;
+        this.callbacks = callbacks;
+        this.timeout = timeout;
+    }
+
+    /**
+     * Offers an encoded transaction for a shared request.
+     *
+     * @param reply completes on the executor with the response that the transaction would have got alone; or with none, if no
+     *     gateway has processed it and the caller must send it alone
+     */
+    void offer(GatewayEndpoint gateway, Bytes transaction, long minHeight, CompletableFuture<Optional<Reply>> reply) {
+        boolean isFirst;
+        synchronized (this) {
+            isFirst = waiting.isEmpty();
+            waiting.add(new Part(gateway, transaction, minHeight, reply));
+        }
+        if (isFirst) {
+            callbacks.execute(() -> executor.execute(this::sendWaiting));
+        }
+    }
+
+    private void sendWaiting() {
+        List<Part> parts;
+        synchronized (this) {
+            parts = waiting;
+            waiting = new ArrayList<>();
+        }
+        for (int from = 0; from < parts.size(); ) {
+            int count = countSharing(parts.subList(from, parts.size()));
+            if (count == 1) {
+                parts.get(from).sendAlone();
+            } else {
+                send(parts.subList(from, from + count));
+            }
+            from += count;
+        }
+    }
+
+    /** Returns how many parts from the start of a list fit into one request; at least one. */
+    private static int countSharing(List<Part> parts) {
+        int count = 0;
+        long bytes = 0;
+        for (Part part : parts) {
+            bytes += part.transaction().size();
+            if (count == SharedRequestCodec.MAX_PARTS
+                    || bytes > SharedRequestCodec.MAX_CONTENT_BYTES
+                    || !part.gateway().equals(parts.get(0).gateway())) {
+                break;
+            }
+            count++;
+        }
+        return Math.max(1, count);
+    }
+
+    private void send(List<Part> parts) {
+        HttpRequest request;
+        try {
+            Bytes body = SharedRequestCodec.encodeRequest(
+                    parts.stream().map(Part::transaction).toList());
+            long minHeight = parts.stream().mapToLong(Part::minHeight).max().orElseThrow();
+            request = parts.get(0).gateway().request(PATH, minHeight, Optional.of(GatewayCall.Payload.binary(body)));
+        } catch (RuntimeException | Error e) { // such as a signer's, which each part then reports
+            parts.forEach(Part::sendAlone);
+            return;
+        }
+        AtomicReferenceArray<Part> awaited = new AtomicReferenceArray<>(parts.toArray(Part[]::new));
+        transport
+                .send(request, head -> new ResponseSplitter(awaited, head.headers()), timeout)
+                .whenComplete((reply, failure) -> {
+                    for (int index = 0; index < awaited.length(); index++) {
+                        take(awaited, index).ifPresent(part -> completeRemaining(part, reply, failure));
+                    }
+                });
+    }
+
+    /** The executor may have several threads, so the end of a response can overtake the delivery of its parts. */
+    private static Optional<Part> take(AtomicReferenceArray<Part> awaited, int index) {
+        return Optional.ofNullable(awaited.getAndSet(index, null));
+    }
+
+    private static void completeRemaining(Part part, Reply reply, Throwable failure) {
+        if (failure != null) {
+            part.reply().completeExceptionally(failure);
+        } else if (reply.status() == 200) {
+            part.reply().completeExceptionally(AttemptFailure.invalid("the shared response lacks this transaction"));
+        } else {
+            part.complete(reply);
+        }
+    }
+
+    /** Completes each part as soon as its response has arrived. Its own body is empty. */
+    private final class ResponseSplitter implements HttpResponse.BodySubscriber<Bytes> {
+        private final CompletableFuture<Bytes> end = new CompletableFuture<>();
+        private final AtomicReferenceArray<Part> awaited;
+        private final HttpHeaders headers;
+        private final SharedRequestCodec.ResponseReader reader;
+        private Flow.Subscription source;
+
+        ResponseSplitter(AtomicReferenceArray<Part> awaited, HttpHeaders headers) {
+            this.awaited = awaited;
+            this.headers = headers;
+            this.reader = new SharedRequestCodec.ResponseReader(awaited.length(), GatewayCall.SMALL_RESPONSE_BYTES);
+        }
+
+        @Override
+        public CompletionStage<Bytes> getBody() {
+            return end;
+        }
+
+        @Override
+        public void onSubscribe(Flow.Subscription subscription) {
+            source = subscription;
+            subscription.request(Long.MAX_VALUE);
+        }
+
+        @Override
+        public void onNext(List<ByteBuffer> buffers) {
+            if (end.isDone()) {
+                return;
+            }
+            List<PartResponse> responses = new ArrayList<>();
+            try {
+                for (ByteBuffer buffer : buffers) {
+                    reader.read(buffer, responses::add);
+                }
+            } catch (MalformedException e) {
+                end.completeExceptionally(AttemptFailure.invalid("the response cannot be read: " + e.getMessage()));
+                source.cancel();
+                return;
+            }
+            List<Runnable> deliveries = new ArrayList<>();
+            for (PartResponse response : responses) {
+                Reply reply = new Reply(response.status(), headers, response.body());
+                take(awaited, response.index()).ifPresent(part -> deliveries.add(() -> part.complete(reply)));
+            }
+            if (!deliveries.isEmpty()) {
+                executor.execute(() -> deliveries.forEach(Runnable::run));
+            }
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            end.completeExceptionally(failure);
+        }
+
+        @Override
+        public void onComplete() {
+            end.complete(Bytes.EMPTY);
+        }
+    }
+}
