@@ -126,8 +126,14 @@ public interface Projection extends LedgerService {
     @Experimental
     record RowPage(List<Row> rows, long height, Hash block, Optional<String> next) {}
 
-    /** Returns the current lag. Never blocks. */
+    /** Returns the current lag. Never blocks. A projection that batches its writes takes the call as a sign of a waiting reader. */
     Lag lag();
+
+    /** Like {@link #lag()}, for health checks and metrics, which do not wait for the projection to catch up. */
+    @Experimental
+    default Lag peekLag() {
+        return lag();
+    }
 
     /** Returns the erasure progress. May block to read the node's store. */
     @Experimental

@@ -118,7 +118,7 @@ final class NodeMeters {
                 quotas,
                 rejections.counts(),
                 withPendingActions(withExecutionFaults(services), head, quotas, ledger),
-                ledger.service(Projection.class).map(Projection::lag),
+                ledger.service(Projection.class).map(Projection::peekLag),
                 ledger.service(LedgerAttachments.class).map(LedgerAttachments::usage));
     }
 

@@ -350,7 +350,7 @@ public final class NodeSupervisor {
             return;
         }
         long head = chain.head().height(); // read first, so that a new block can only lower the result
-        Projection.Lag lag = projection.get().lag();
+        Projection.Lag lag = projection.get().peekLag();
         if (lag.blocks() < head) {
             chain.consumers().advanceProjection(head - lag.blocks() + 1, lag.skippedBlocks(), head);
         } else if (lag.problem().isEmpty()) { // it is starting, or being rebuilt
@@ -564,7 +564,7 @@ public final class NodeSupervisor {
     /** Returns the findings of the components that survive restarts. */
     private List<Finding> lastingFindings(NodeParts parts) {
         List<Finding> findings = new ArrayList<>();
-        Optional<Projection.Lag> projected = service(Projection.class).map(Projection::lag);
+        Optional<Projection.Lag> projected = service(Projection.class).map(Projection::peekLag);
         projected
                 .filter(lag -> lag.problem().isPresent() || lag.time().compareTo(TOLERATED_LAG) >= 0)
                 .map(Findings::projectionLag)

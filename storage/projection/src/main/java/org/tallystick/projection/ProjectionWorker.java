@@ -104,7 +104,6 @@ final class ProjectionWorker {
 
     /** Returns the time since the database last had all final blocks. Only for a lagging database; wakes the worker. */
     Duration behindFor() {
-        pacer.onLagRead();
         wake();
         return Duration.ofNanos(runtime.nanoTime() - caughtUpAt);
     }
@@ -117,9 +116,9 @@ final class ProjectionWorker {
         return size.bytes();
     }
 
-    /** Keeps the tables fresh for the next query. */
-    void onQuery() {
-        pacer.onQuery();
+    /** Makes the writer stop batching blocks, until its next transaction. */
+    void onReader() {
+        pacer.onReader();
     }
 
     /** Makes the writer look for missing tables and columns. */

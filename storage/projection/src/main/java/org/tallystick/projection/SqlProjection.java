@@ -386,6 +386,16 @@ public final class SqlProjection implements Projection {
 
     @Override
     public Lag lag() {
+        Lag lag = peekLag();
+        if (lag.blocks() > 0) {
+            projectionWorker.onReader();
+        }
+        return lag;
+    }
+
+    @Override
+    @Experimental
+    public Lag peekLag() {
         if (ledger == null) {
             throw new IllegalStateException("the projection has not been started; pass it to LedgerBuilder.service");
         }
@@ -434,7 +444,7 @@ public final class SqlProjection implements Projection {
         } else if (table == null || table.decoder().isEmpty()) {
             throw new IllegalArgumentException(selection.contract() + " has no table or event " + selection.name());
         }
-        projectionWorker.onQuery();
+        projectionWorker.onReader();
         if (table.isDeferred()) {
             SqlSelect.validate(table, selection);
             return emptyPage(table, now.verified());

@@ -2,7 +2,7 @@ package org.tallystick.projection;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.tallystick.api.LedgerState.BlockChanges;
@@ -25,17 +25,10 @@ final class WriterPacer {
 
     private static final int BYTES_PER_ENTRY = 150; // estimated heap overhead
 
-    /** Health checks and metrics also read the lag, but only a waiting reader does so repeatedly. */
-    private static final int LAG_READS_OF_A_READER = 2;
+    private final AtomicBoolean hasReader = new AtomicBoolean();
 
-    private final AtomicInteger lagReads = new AtomicInteger();
-
-    void onLagRead() {
-        lagReads.updateAndGet(count -> Math.min(count + 1, LAG_READS_OF_A_READER));
-    }
-
-    void onQuery() {
-        lagReads.set(LAG_READS_OF_A_READER);
+    void onReader() {
+        hasReader.set(true);
     }
 
     /**
@@ -45,10 +38,9 @@ final class WriterPacer {
      * @param backlog the changes that the database lacks; empty if the node no longer has them
      */
     boolean awaitBatch(BooleanSupplier poll, Supplier<Optional<List<BlockChanges>>> backlog) {
-        lagReads.set(0); // the writer itself reads the node's health
         for (int polls = 1; !poll.getAsBoolean(); polls++) {
-            if (polls == MAX_POLLS
-                    || lagReads.get() == LAG_READS_OF_A_READER
+            if (hasReader.getAndSet(false)
+                    || polls == MAX_POLLS
                     || backlog.get().filter(WriterPacer::mayGrow).isEmpty()) {
                 return false;
             }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
@@ -54,6 +56,27 @@ class SqlProjectionTest {
 
     private static Selection all(String name) {
         return new Selection(new ContractId("grants"), name, List.of(), Optional.empty(), false, Optional.empty(), 1);
+    }
+
+    /** A standalone node checks its health four times a second, which would keep the writer from batching. */
+    @Test
+    void healthAndMetricsDoNotCountAsReaders() {
+        List<String> calls = new CopyOnWriteArrayList<>();
+        Projection recording = (Projection) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Projection.class}, (proxy, method, arguments) -> {
+                    calls.add(method.getName());
+                    return method.invoke(lists, arguments);
+                });
+
+        try (Ledger ledger = Town.node(directory)
+                .storage(new InMemoryStorage())
+                .service(recording)
+                .open()) {
+            ledger.ready().join();
+            ledger.operations().metrics();
+        }
+
+        assertThat(calls).contains("peekLag").doesNotContain("lag");
     }
 
     /** The attachments start after the projection, and so after every service. */

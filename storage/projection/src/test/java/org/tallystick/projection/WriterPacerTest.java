@@ -40,16 +40,9 @@ class WriterPacerTest {
     }
 
     @Test
-    void underLoadBlocksAccumulateDespiteAHealthCheck() {
-        assertThat(pollsWith(LOAD, pacer::onLagRead)).isEqualTo(WriterPacer.MAX_POLLS);
-        assertThat(pollsWith(LOAD, pacer::onLagRead)).isEqualTo(WriterPacer.MAX_POLLS);
-    }
-
-    @Test
-    void aReaderWhoPollsTheLagOrQueriesWaitsForOnePoll() {
-        assertThat(pollsWith(LOAD, () -> List.of(1, 2, 3).forEach(poll -> pacer.onLagRead())))
-                .isOne();
-        assertThat(pollsWith(LOAD, pacer::onQuery)).isOne();
+    void underLoadBlocksAccumulateUnlessAReaderWaits() {
+        assertThat(pollsWith(LOAD, pacer::onReader)).isOne();
+        assertThat(pollsWith(LOAD, () -> {})).isEqualTo(WriterPacer.MAX_POLLS);
     }
 
     @Test
