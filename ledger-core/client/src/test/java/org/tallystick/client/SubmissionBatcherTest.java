@@ -205,9 +205,14 @@ class SubmissionBatcherTest extends RemoteFixture {
                         .toList()))
                 .toList();
 
-        var outcomes = connect(proxy.uri()).account(FAMILY).callInOrderForOutcomes(calls).join();
+        var outcomes = connect(proxy.uri())
+                .account(FAMILY)
+                .callInOrderForOutcomes(calls)
+                .join();
 
-        assertThat(outcomes).hasSize(128).allMatch(outcome -> outcome.receiptOrThrow().succeeded());
+        assertThat(outcomes)
+                .hasSize(128)
+                .allMatch(outcome -> outcome.receiptOrThrow().succeeded());
         assertThat(proxy.paths).filteredOn("transactions"::equals).hasSize(128);
     }
 }

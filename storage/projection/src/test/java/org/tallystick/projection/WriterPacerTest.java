@@ -49,7 +49,8 @@ class WriterPacerTest {
     void aFewChangesManyBytesOrLostChangesAreWrittenAfterOnePoll() {
         assertThat(pollsWith(backlog(WriterPacer.MIN_ENTRIES - 1, 100), () -> {}))
                 .isOne();
-        assertThat(pollsWith(backlog(WriterPacer.MIN_ENTRIES, WriterPacer.MAX_BYTES / WriterPacer.MIN_ENTRIES), () -> {}))
+        assertThat(pollsWith(
+                        backlog(WriterPacer.MIN_ENTRIES, WriterPacer.MAX_BYTES / WriterPacer.MIN_ENTRIES), () -> {}))
                 .isOne();
         assertThat(pollsWith(Optional.empty(), () -> {})).isOne();
     }

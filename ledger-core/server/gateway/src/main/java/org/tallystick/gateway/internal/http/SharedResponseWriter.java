@@ -102,7 +102,8 @@ final class SharedResponseWriter {
             GatewayResponse response =
                     part.failure() == null ? (GatewayResponse) part.reply() : listener.responseTo(part.failure());
             lease.holdBytes(unsentBytes + frames.size() + response.body().size());
-            SharedRequestCodec.write(new PartResponse(part.index(), response.status().code(), response.body()), frames);
+            SharedRequestCodec.write(
+                    new PartResponse(part.index(), response.status().code(), response.body()), frames);
             parts.get(part.index()).dropWork();
             unwritten--;
         }
