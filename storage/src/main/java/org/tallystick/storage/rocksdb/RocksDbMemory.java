@@ -18,6 +18,10 @@ import org.tallystick.support.Experimental;
 public final class RocksDbMemory {
     private static final long MIN_BYTES = 16L << 20;
     private static final long MAX_BYTES = 1L << 40;
+    private static final int DEFAULT_SHARDS = -1;
+
+    /** Up to this share of the cache, data blocks are evicted before indexes and filters, which many more reads need. */
+    private static final double INDEX_SHARE = 0.75;
 
     private final long cacheBytes;
     private final WriteBufferBudget writeBuffers;
@@ -66,7 +70,7 @@ public final class RocksDbMemory {
     /** Acquires the block cache for a database being opened; call {@link #release} when the database is closed. */
     synchronized Cache acquire() {
         if (users == 0) {
-            cache = new LRUCache(cacheBytes);
+            cache = new LRUCache(cacheBytes, DEFAULT_SHARDS, /* strictCapacityLimit= */ false, INDEX_SHARE);
         }
         users++;
         return Objects.requireNonNull(cache);

@@ -84,7 +84,9 @@ final class RocksDbTuning {
         BlockBasedTableConfig table = new BlockBasedTableConfig()
                 .setBlockCache(cache)
                 .setBlockSize(isReadAtRandom(column) ? 4 << 10 : 8 << 10)
-                .setIndexType(IndexType.kBinarySearch)
+                // An unpartitioned index or filter takes hundreds of kilobytes, and one cache miss reads all of it.
+                .setIndexType(isKeyedByHash(column) ? IndexType.kTwoLevelIndexSearch : IndexType.kBinarySearch)
+                .setPartitionFilters(isKeyedByHash(column))
                 .setCacheIndexAndFilterBlocks(true)
                 .setCacheIndexAndFilterBlocksWithHighPriority(true)
                 .setPinL0FilterAndIndexBlocksInCache(true);
@@ -97,6 +99,11 @@ final class RocksDbTuning {
         ColumnFamilyOptions family = plain().setTableFormatConfig(table)
                 .setCompressionType(
                         isIncompressible(column) ? CompressionType.NO_COMPRESSION : CompressionType.LZ4_COMPRESSION);
+        if (column == ColumnFamily.STATE) {
+            // The last level has most of the keys, and its filters would fill the cache. A key that is not found is usually
+            // written next, which reads the same block for the key's trie bucket.
+            family.setOptimizeFiltersForHits(true);
+        }
         if (column == ColumnFamily.TRANSACTIONS || column == ColumnFamily.KEY_INDEX) {
             // Keys are random, so each compaction overlaps the entire next level. These columns are rarely read,
             // so more level-0 files can accumulate.
@@ -138,6 +145,24 @@ final class RocksDbTuning {
                     CHANGES,
                     KEY_WRITES,
                     KEY_INDEX -> false;
+        };
+    }
+
+    /** Returns whether a column's keys start with a hash, so that reads and writes spread over all of its files. */
+    private static boolean isKeyedByHash(ColumnFamily column) {
+        return switch (column) {
+            case STATE, LARGE_VALUES, TRANSACTIONS, BLOCK_HASHES, OLD_STATE, KEY_INDEX -> true;
+            case META,
+                    HEADERS,
+                    BODIES,
+                    CERTIFICATES,
+                    RECEIPTS,
+                    EVIDENCE,
+                    HISTORY,
+                    BUCKETS,
+                    SNAPSHOT,
+                    CHANGES,
+                    KEY_WRITES -> false;
         };
     }
 
