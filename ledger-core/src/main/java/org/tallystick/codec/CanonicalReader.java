@@ -19,6 +19,9 @@ import org.tallystick.support.Experimental;
 public final class CanonicalReader {
     private static final int MAX_LABEL = 200;
 
+    /** Lenient decoding puts this in place of malformed bytes. It is also a valid character. */
+    private static final char REPLACEMENT_CHARACTER = 0xFFFD;
+
     private final boolean zeroCopy;
     private Bytes source;
     private int position;
@@ -234,8 +237,9 @@ public final class CanonicalReader {
 
     /** Decodes well-formed UTF-8. */
     public static String text(String what, Bytes utf8) throws MalformedException {
-        if (isAscii(utf8)) {
-            return utf8.toUtf8();
+        String lenient = utf8.toUtf8();
+        if (lenient.indexOf(REPLACEMENT_CHARACTER) < 0) {
+            return lenient;
         }
         try {
             return StandardCharsets.UTF_8
@@ -247,15 +251,6 @@ public final class CanonicalReader {
         } catch (CharacterCodingException e) {
             throw new MalformedException(label(what) + " is not UTF-8", e);
         }
-    }
-
-    private static boolean isAscii(Bytes bytes) {
-        for (int i = 0; i < bytes.size(); i++) {
-            if (bytes.get(i) < 0) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /** Reads a signature scheme tag followed by a public key. */

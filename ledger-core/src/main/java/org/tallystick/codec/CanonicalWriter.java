@@ -1,9 +1,5 @@
 package org.tallystick.codec;
 
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import org.tallystick.internal.limiter.ExecutionLimiter;
@@ -137,20 +133,11 @@ public final class CanonicalWriter {
      */
     public CanonicalWriter text(String value) {
         chargeCopy(value.length()); // charged even if the string turns out to be too long
-        if (isAscii(value)) {
-            return ascii(value);
+        Bytes utf8 = Bytes.utf8(value);
+        if (!utf8.toUtf8().equals(value)) { // the encoder has replaced a character
+            throw new IllegalArgumentException("the text has an unpaired surrogate");
         }
-        try {
-            ByteBuffer utf8 = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(value));
-            int length = utf8.remaining();
-            u16(length);
-            reserve(length);
-            utf8.get(buffer, size, length);
-            size += length;
-            return this;
-        } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException("the text has an unpaired surrogate", e);
-        }
+        return bytes16(utf8);
     }
 
     /**
@@ -173,24 +160,6 @@ public final class CanonicalWriter {
         System.arraycopy(buffer, begin + 2, buffer, begin, length);
         size -= 2;
         return u8(0);
-    }
-
-    private CanonicalWriter ascii(String value) {
-        u16(value.length());
-        reserve(value.length());
-        for (int i = 0; i < value.length(); i++) {
-            buffer[size++] = (byte) value.charAt(i);
-        }
-        return this;
-    }
-
-    private static boolean isAscii(String value) {
-        for (int i = 0; i < value.length(); i++) {
-            if (value.charAt(i) >= 0x80) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /** Writes the scheme tag and the key. The key length is implied by the scheme. */

@@ -22,6 +22,14 @@ class CanonicalWriterTest {
     }
 
     @Test
+    void theCharactersThatLenientCodersSubstituteAreValidText() throws MalformedException {
+        String text = "?" + Character.toString(0xFFFD);
+        Bytes encoded = new CanonicalWriter(16).text(text).toBytes();
+        assertThat(encoded).isEqualTo(Bytes.fromHex("00043fefbfbd"));
+        assertThat(CanonicalReader.of(encoded).text("text", 300)).isEqualTo(text);
+    }
+
+    @Test
     void halfASurrogatePairHasNoForm() {
         for (String text : List.of("\uD83D", "a\uDE00b", "\uDE00\uD83D")) {
             assertThatIllegalArgumentException()
