@@ -241,7 +241,10 @@ final class KeyIndex {
 
     private static <T> T parse(Bytes value, CanonicalReader.Part<T> part) {
         try {
-            return CanonicalReader.whole(value, "index", part);
+            CanonicalReader in = CanonicalReader.sharing(value); // most of the keys are only compared
+            T parsed = in.part("index", part);
+            in.end("index");
+            return parsed;
         } catch (MalformedException e) {
             throw new IllegalStateException("the state holds an index that cannot be read", e);
         }
