@@ -1,6 +1,7 @@
 package org.tallystick.api;
 
 import java.util.List;
+import org.tallystick.support.Experimental;
 
 /**
  * A component that shares a node's lifecycle, such as the HTTP gateway. An instance serves one node, and cannot be restarted.
@@ -32,6 +33,15 @@ public interface LedgerService extends AutoCloseable {
      */
     default List<Metrics.Series> metrics() {
         return List.of();
+    }
+
+    /**
+     * Returns whether the service calls {@link LedgerState#changes}. A node buffers and stores recent changes only if one of its
+     * services does. Called once, before {@link #start}.
+     */
+    @Experimental
+    default boolean readsStateChanges() {
+        return false;
     }
 
     /** Stops the service before the node closes, and returns once its threads and ports are released. Idempotent. */

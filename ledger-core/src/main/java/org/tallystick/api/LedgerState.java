@@ -56,9 +56,9 @@ public interface LedgerState extends ContractCodecs, QueryClient {
     StateScan scan();
 
     /**
-     * Returns the state changes of final blocks from a height onwards, in order. A node with a {@link LedgerService} buffers
-     * the last 8 to 32 MiB of changes in memory, depending on the heap. Up to 8 MiB survive a restart.
-     * Other nodes buffer none.
+     * Returns the state changes of final blocks from a height onwards, in order. If a service
+     * {@linkplain LedgerService#readsStateChanges reads them}, the node buffers the last 8 to 32 MiB of changes in memory,
+     * depending on the heap. Up to 8 MiB survive a restart. Other nodes buffer none.
      *
      * @param max the maximum number of blocks to return
      * @return an empty list if there are no such blocks yet; an empty optional if the first is not buffered, in which case the

@@ -126,6 +126,11 @@ public interface Projection extends LedgerService {
     @Experimental
     record RowPage(List<Row> rows, long height, Hash block, Optional<String> next) {}
 
+    @Override
+    default boolean readsStateChanges() {
+        return true;
+    }
+
     /** Returns the current lag. Never blocks. */
     Lag lag();
 

@@ -163,7 +163,7 @@ public final class NodeSupervisor {
             boolean autoRestart,
             boolean inStandby) {
         Optional<AttachmentProvider> provider = custodian.map(setup -> AttachmentModule.provider());
-        boolean keepsChanges = !services.isEmpty() || custodian.isPresent();
+        boolean keepsChanges = services.stream().anyMatch(LedgerService::readsStateChanges);
         boolean hasProjection = services.stream().anyMatch(Projection.class::isInstance);
         LogScope logScope = newLogScope(config);
         NodeSupervisor supervisor = logScope.call(() -> new NodeSupervisor(

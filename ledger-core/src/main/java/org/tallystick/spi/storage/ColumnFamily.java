@@ -30,7 +30,7 @@ public enum ColumnFamily {
     SNAPSHOT,
     /** Hashed state key and the height of a block that changed it → its previous value or absence. */
     OLD_STATE,
-    /** Height → entries written by the block. Stored only for recent blocks, and only on nodes with services. */
+    /** Height → entries written by the block. Stored only for recent blocks, and only if a service reads them. */
     CHANGES,
     /** Height and page number → the block's writes to contract tables, each with the index of its transaction. */
     KEY_WRITES,

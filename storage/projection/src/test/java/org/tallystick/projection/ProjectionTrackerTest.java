@@ -49,10 +49,15 @@ class ProjectionTrackerTest {
     private BlockRef headOfSlowNode;
     private Health healthOfSlowNode;
 
-    /** A node keeps the changes of recent blocks only if it has a service. */
+    /** A node keeps the changes of recent blocks only if a service reads them. */
     private static final class IdleService implements LedgerService {
         @Override
         public void start(Ledger node) {}
+
+        @Override
+        public boolean readsStateChanges() {
+            return true;
+        }
 
         @Override
         public void close() {}

@@ -153,6 +153,27 @@ class LedgerHostTest {
     }
 
     @Test
+    void onlyALedgerWithAServiceThatReadsChangesRetainsThem() {
+        record IdleService(boolean readsStateChanges) implements LedgerService {
+            @Override
+            public void start(Ledger ledger) {}
+
+            @Override
+            public void close() {}
+        }
+        Ledger read = tenant("read").service(new IdleService(true)).open();
+        Ledger unread = tenant("unread").service(new IdleService(false)).open();
+        assertWorks(read);
+        assertWorks(unread);
+
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(read.state().changes(read.head().height(), 1))
+                        .hasValueSatisfying(blocks -> assertThat(blocks).hasSize(1)));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(unread.state().changes(1, 1)).isEmpty());
+    }
+
+    @Test
     void aServiceWhoseWarningsFailIsANoticeAndHidesNoOthers() {
         record WarningService(Supplier<List<String>> source) implements LedgerService {
             @Override

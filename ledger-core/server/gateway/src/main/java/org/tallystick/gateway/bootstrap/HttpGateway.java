@@ -352,6 +352,11 @@ public final class HttpGateway implements LedgerService {
         }
     }
 
+    @Override
+    public boolean readsStateChanges() {
+        return true; // for streams of rows
+    }
+
     /**
      * Reports exhausted connections, streams or memory in the last minute, a stopped gateway, and certificate problems. A
      * shared port reports {@linkplain HttpPort#warnings its own warnings}.
