@@ -100,7 +100,8 @@ final class RocksDbTuning {
                 .setCompressionType(
                         isIncompressible(column) ? CompressionType.NO_COMPRESSION : CompressionType.LZ4_COMPRESSION);
         if (column == ColumnFamily.STATE) {
-            // The last level has most of the keys, and its filters would fill the cache. A key that is not found is usually
+            // The last level has most of the keys, and its filters would fill the cache. A key that is not found is
+            // usually
             // written next, which reads the same block for the key's trie bucket.
             family.setOptimizeFiltersForHits(true);
         }

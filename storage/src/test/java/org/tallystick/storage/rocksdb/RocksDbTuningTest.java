@@ -16,6 +16,7 @@ import org.rocksdb.PerfContext;
 import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.ColumnFamily;
@@ -87,12 +88,14 @@ class RocksDbTuningTest {
 
     /** Writes so many rows to the last level that their filter is larger than a shard of the cache. */
     private static void fill(Database database, ColumnFamily column) throws RocksDBException {
-        try (WriteOptions unlogged = new WriteOptions().setDisableWAL(true);
+        try (WriteOptions unsynced = new WriteOptions();
+                WriteBatch batch = new WriteBatch();
                 CompactRangeOptions rewriting =
                         new CompactRangeOptions().setBottommostLevelCompaction(BottommostLevelCompaction.kForce)) {
             for (int row = 0; row < MANY_ROWS; row++) {
-                database.rocks().put(database.column(column), unlogged, key(row), key(row));
+                batch.put(database.column(column), key(row), key(row));
             }
+            database.rocks().write(unsynced, batch);
             database.rocks().compactRange(database.column(column), null, null, rewriting);
         }
     }
