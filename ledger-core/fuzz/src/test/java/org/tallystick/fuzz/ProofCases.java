@@ -17,6 +17,7 @@ import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.store.Content;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
@@ -40,7 +41,10 @@ final class ProofCases {
     static List<FuzzCase> all() {
         SampleLedger sample = new SampleLedger();
         Hash last = TransactionCodec.id(sample.transactions().get(1).body());
-        List<Bytes> proofs = Stream.of(
+        sample.append("audit", Content.of("one"), Content.of("twee én"), Content.of(Bytes.fromHex("00ff")));
+        Stream<Bytes> ofEntries = Stream.of(1, 2)
+                .map(index -> sample.await(ledger -> ledger.log("audit").prove(index)).toBytes());
+        Stream<Bytes> ofRequests = Stream.of(
                         ProofRequest.block(1).linking(0, 2),
                         ProofRequest.transaction(last),
                         ProofRequest.receipt(last),
@@ -49,8 +53,8 @@ final class ProofCases {
                         ProofRequest.schemas(1, List.of(TokenContract.ID)),
                         ProofRequest.history(2),
                         ProofRequest.epochs())
-                .map(request -> sample.prove(request).toBytes())
-                .toList();
+                .map(request -> sample.prove(request).toBytes());
+        List<Bytes> proofs = Stream.concat(ofRequests, ofEntries).toList();
         List<Bytes> forged = Stream.concat(
                         proofs.stream(), Stream.of(afterRecovery(sample).toBytes()))
                 .toList();
@@ -102,6 +106,10 @@ final class ProofCases {
             } else if (claim instanceof Claim.Held held) {
                 StateResult stored = sample.await(ledger -> ledger.state().value(held.space(), held.key(), height));
                 assertThat(held.value()).isEqualTo(stored.resultOrThrow());
+            } else if (claim instanceof Claim.Logged logged) {
+                assertThat(logged.entry())
+                        .isPresent()
+                        .isEqualTo(sample.await(ledger -> ledger.log(logged.log()).get(logged.index())));
             } else if (claim instanceof Claim.Continues continues) {
                 assertThat(continues.root())
                         .isEqualTo(

@@ -6,6 +6,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.contract.store.Content;
+import org.tallystick.contract.store.LogContract;
+import org.tallystick.contract.store.StoreRecords;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.tallystick.api.FinalBlock;
@@ -71,16 +76,26 @@ public final class SampleLedger {
         CONTRACTS.forEach(name -> genesis.contract(new ContractId(name), 1));
         cluster = new SimCluster(shape, SimCrypto.MOCK, new LedgerNodes(ENGINE), 1, genesis.build());
         cluster.startAll();
-        submit(TokenCalls.issue("EUR", ACCOUNT, 100));
+        submit(TokenContract.ID, TokenCalls.issue("EUR", ACCOUNT, 100));
         cluster.governors()
                 .decide(new Change.SetParameters(
                         Parameters.DEFAULT.toBuilder().maxLanes(8).build()));
         assertThat(cluster.runUntil(cluster::areGoalsReached, MINUTE)).isTrue();
-        submit(TokenCalls.transfer(ASSET, new AccountId(ASSET), 1));
+        submit(TokenContract.ID, TokenCalls.transfer(ASSET, new AccountId(ASSET), 1));
     }
 
-    private void submit(Bytes call) {
-        SignedTransaction transaction = transaction(genesis(), 1, transactions.size(), TokenContract.ID, call);
+    /** Appends one segment to a log. */
+    void append(String log, Content... contents) {
+        List<LogContract.NewEntry> entries = Stream.of(contents)
+                .map(content -> new LogContract.NewEntry(content, Optional.empty()))
+                .toList();
+        Bytes nonce = Bytes.wrap(new byte[StoreRecords.NONCE_SIZE]);
+        LogContract.AppendAll call = new LogContract.AppendAll(log, entries, nonce, Optional.empty());
+        submit(LogContract.ID, new LogContract().codec().encode(call));
+    }
+
+    private void submit(ContractId contract, Bytes call) {
+        SignedTransaction transaction = transaction(genesis(), 1, transactions.size(), contract, call);
         assertThat(await(ledger -> ledger.submitForOutcome(transaction))
                         .receiptOrThrow()
                         .succeeded())

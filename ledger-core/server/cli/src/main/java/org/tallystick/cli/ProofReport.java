@@ -14,6 +14,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
 import org.tallystick.contract.attachments.AttachmentRecords.HolderWord;
 import org.tallystick.contract.attachments.AttachmentRecords.OrderStatus;
 import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.contract.store.LogEntry;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
@@ -156,6 +157,8 @@ final class ProofReport {
             receipt(ended.receipt());
         } else if (claim instanceof Claim.Held held) {
             held(held);
+        } else if (claim instanceof Claim.Logged logged) {
+            entry(logged.entry().orElseThrow());
         } else if (claim instanceof Claim.Continues continues) {
             lines.add("- The history of its first " + continues.size() + " blocks still has the root "
                     + continues.root() + "; nothing of it was changed.");
@@ -222,6 +225,17 @@ final class ProofReport {
                     held.value().map(found -> "the value " + found.toHex()).orElse("no value");
             lines.add("- After it the key " + held.key().toHex() + " of " + owner + " had " + value + ".");
         }
+    }
+
+    /** The content comes last and is quoted, so that it cannot pass for a part of the report. */
+    private void entry(LogEntry entry) {
+        lines.add("- The log " + entry.log() + " has entry " + entry.index() + ", appended by account " + entry.sender()
+                + " at " + entry.time() + " in transaction " + entry.transaction() + ".");
+        lines.add("    "
+                + entry.content()
+                        .text()
+                        .map(text -> "text: " + SafeText.quote(text))
+                        .orElseGet(() -> "bytes: " + entry.content().asBytes().toHex()));
     }
 
     private Optional<SchemaDecoder> decoder(String contract) {
