@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.tallystick.internal.codec.JsonText.object;
 
-import java.net.URLEncoder;
 import java.nio.channels.ServerSocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
@@ -164,7 +162,11 @@ class LogAndKeyValueCommandsTest extends Terminal {
         ok("a", "kv prove config fee/a absent.proof");
 
         assertThat(ok("a", "check-proof entry.proof --genesis a/genesis.json"))
-                .contains("of the contract log", "log=audit, index=4", "text=live");
+                .containsPattern("The log audit has entry 4, appended by account " + clerk + " at 2\\S+Z in transaction")
+                .contains("\n    text: \"live\"\n", ProofVerdict.PROVEN.line);
+        ok("a", "log prove audit 2 bytes.proof");
+        assertThat(ok("a", "check-proof bytes.proof --genesis a/genesis.json --json"))
+                .contains("has entry 2", "bytes: 00ff", "\"verdict\":\"PROVEN\"");
         assertThat(ok("a", "check-proof absent.proof --genesis a/genesis.json")).contains("key=fee/a]: nothing");
     }
 
@@ -192,8 +194,7 @@ class LogAndKeyValueCommandsTest extends Terminal {
         assertThat(http.get("contracts/log/rows/entries?where=key.log:eq:web").toUtf8())
                 .contains("\"text\":\"hello\"");
 
-        String key = URLEncoder.encode("{\"log\":\"web\",\"index\":0}", StandardCharsets.UTF_8);
-        Bytes proof = http.get("proofs/rows/log/entries?key=" + key);
+        Bytes proof = http.get("proofs/entries/0?log=web");
         LightClient verifier = LightClient.of(
                 GenesisFile.load(directory.resolve("a/genesis.json")), new BftEngine()::finalityVerifier);
         assertThat(LogEntryProof.read("web", 0, proof).verify(verifier).text()).isEqualTo("hello");

@@ -99,6 +99,7 @@ public final class GatewayCases {
                         "/v1/proofs/state/token/00",
                         "/v1/proofs/schemas/token?height=1",
                         "/v1/proofs/rows/token/balances?encodedKey=" + asset + account,
+                        "/v1/proofs/entries/0?log=a%2Fb",
                         "/v1/proofs/history/2",
                         "/v1/contracts/token/history/balances?limit=2&key=%7B%22asset%22:%22" + asset
                                 + "%22,%22account%22:%22" + account + "%22%7D",

@@ -28,6 +28,8 @@ enum RouteClass {
             "GET /v1/streams/(events|rows)",
             "POST /v1/(contracts/[^/]+/queries|encoded/queries/[^/]+|encoded/history/[^/]+)/[^/]+",
             "POST /v1/encoded/(proofs|query-proofs)"),
+    /** The entries of the contract {@code log}, which the town does not use. */
+    LOG("GET /v1/proofs/entries/[^/]+"),
     /** Whole transactions. */
     TRANSACTION(
             "GET /v1/transactions",

@@ -1,5 +1,6 @@
 package org.tallystick.gateway.internal.response;
 
+import org.tallystick.contract.store.Content;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -261,7 +262,11 @@ public final class Documents {
     /** A query's result, and the height of the state that it read. */
     public record QueryAnswer(long height, Optional<Object> value) {}
 
-    /** A table entry (without a value if it was removed) or an event (without a key). */
+    /**
+     * A table entry (without a value if it was removed) or an event (without a key).
+     *
+     * @param contents only in a stream, for the event {@code Appended} of {@code log}: those of its entries, in order
+     */
     public record RowDocument(
             String contract,
             String name,
@@ -270,7 +275,13 @@ public final class Documents {
             Optional<Object> value,
             Optional<Hash> transaction,
             Optional<Instant> time,
-            Optional<AccountId> sender) {}
+            Optional<AccountId> sender,
+            Optional<List<Content>> contents) {
+        /** Returns a copy with the contents of log entries. */
+        public RowDocument withContents(List<Content> added) {
+            return new RowDocument(contract, name, height, key, value, transaction, time, sender, Optional.of(added));
+        }
+    }
 
     /** A page of a list. A stream started at {@code position} delivers the subsequent changes. */
     public record RowList(long height, String position, List<RowDocument> rows, Optional<String> next) {}

@@ -1,5 +1,10 @@
 package org.tallystick.gateway.internal.routes;
 
+import org.tallystick.contract.Event;
+import org.tallystick.contract.store.Content;
+import org.tallystick.contract.store.LogContract;
+import org.tallystick.contract.store.LogEntry;
+import org.tallystick.gateway.internal.response.HttpProblem;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -209,7 +214,8 @@ final class DocumentMapper {
                 row.value().map(value -> ValueJson.write(row.table().value(), value)),
                 /* transaction= */ Optional.empty(),
                 /* time= */ Optional.empty(),
-                /* sender= */ Optional.empty()));
+                /* sender= */ Optional.empty(),
+ /* contents= */ Optional.empty()));
     }
 
     /** An event as a row; its value is its bytes if no schema describes it. */
@@ -223,6 +229,33 @@ final class DocumentMapper {
                 Optional.of(value),
                 Optional.of(transaction),
                 Optional.of(time),
-                Optional.of(sender));
+                Optional.of(sender),
+                /* contents= */ Optional.empty());
+    }
+
+    /**
+     * Reads the contents of the log entries that an event announces; empty for any other event. A segment never changes, so the
+     * latest state serves for every block, and one page holds it. Blocks on the store.
+     */
+    Optional<List<Content>> contentsOf(ContractEvent event) {
+        if (!event.contract().equals(LogContract.ID)
+                || !(decodeLogEvent(event) instanceof LogContract.Appended segment)) {
+            return Optional.empty();
+        }
+        List<LogEntry> entries = ledger.state()
+                .queryBlocking(new LogContract.Read(segment.log(), segment.index(), segment.count()))
+                .entries();
+        if (entries.size() != segment.count()) { // the node is replacing its store
+            throw HttpProblem.busy("the entries of the log " + segment.log() + " cannot be read now");
+        }
+        return Optional.of(entries.stream().map(LogEntry::content).toList());
+    }
+
+    private Event decodeLogEvent(ContractEvent event) {
+        try {
+            return ledger.state().codec(LogContract.Appended.class).event(event);
+        } catch (MalformedException e) {
+            throw new IllegalStateException("a built-in contract's event cannot be read", e);
+        }
     }
 }

@@ -1,5 +1,8 @@
 package org.tallystick.gateway.internal.routes;
 
+import org.tallystick.contract.store.LogContract;
+import org.tallystick.proof.Proof;
+import org.tallystick.proof.LogEntryProof;
 import java.util.List;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
@@ -60,6 +63,14 @@ public final class ProofRoutes {
                         .describeParameter("encodedKey", "Instead of key: its canonical encoding in hexadecimal")
                         .access(RouteAccess.CONTRACT)
                         .respondBytes(request -> proveRow(request.parameters())),
+                proof("/v1/proofs/entries/{index}") // the name of a log can be anything that a path would normalise
+                        .id("proveEntry")
+                        .summary("A proof file that a log has an entry, which discloses no other entry")
+                        .query("since", "link", "log")
+                        .describeParameter("index", "The index of the entry, from 0")
+                        .describeParameter("log", "The name of the log; required")
+                        .access(RouteAccess.LOG)
+                        .respondBytes(request -> proveEntry(request.parameters())),
                 proof("/v1/proofs/schemas/{contract}")
                         .id("proveSchema")
                         .summary("A proof file that a contract has a schema, or had one at a height")
@@ -106,6 +117,18 @@ public final class ProofRoutes {
         return prove(ProofRequest.value(decoder.schema().contract(), key), parameters);
     }
 
+    private Bytes proveEntry(RequestParameters parameters) {
+        new ActiveSchemas(ledger).require(LogContract.ID.name());
+        String log = parameters.find("log").orElseThrow(() -> HttpProblem.malformed("name the log with ?log=NAME"));
+        long index = parameters.number("index", 0, Long.MAX_VALUE).orElseThrow();
+        LogContract.EntryPath path = ledger.state()
+                .queryBlocking(new LogContract.PathTo(log, index))
+                .orElseThrow(
+                        () -> new HttpProblem(ProblemType.NOT_FOUND, "there is no entry " + index + " in the log " + log));
+        Proof ofSegment = create(ProofRequest.value(LogContract.ID, LogEntryProof.stateKey(log, path)), parameters);
+        return LogEntryProof.assemble(log, index, path, ofSegment).toBytes();
+    }
+
     private Bytes proveSchema(RequestParameters parameters) {
         ContractId contract = new ContractId(parameters.get("contract"));
         ProofRequest request = parameters
@@ -122,6 +145,10 @@ public final class ProofRoutes {
 
     /** Builds the proof file, starting at the epoch given by the {@code since} parameter. */
     Bytes prove(ProofRequest claim, RequestParameters parameters) {
+        return create(claim, parameters).toBytes();
+    }
+
+    private Proof create(ProofRequest claim, RequestParameters parameters) {
         long sinceEpoch = parameters.number("since", 0, Integer.MAX_VALUE).orElse(0L);
         long[] links = parameters.number("link", 0, Long.MAX_VALUE).stream()
                 .mapToLong(Long::longValue)
@@ -135,6 +162,6 @@ public final class ProofRoutes {
         } else if (result instanceof ProofResult.Unknown unknown) {
             throw new HttpProblem(ProblemType.NOT_FOUND, unknown.message());
         }
-        return result.resultOrThrow().toBytes();
+        return result.resultOrThrow();
     }
 }

@@ -1,5 +1,6 @@
 package org.tallystick.gateway.internal.routes;
 
+import org.tallystick.contract.store.LogContract;
 import java.util.Optional;
 import org.tallystick.gateway.internal.access.AccessScope;
 import org.tallystick.gateway.internal.request.RequestParameters;
@@ -27,6 +28,8 @@ public enum RouteAccess {
     PERSONAL,
     /** Clients that may read the scope which the parameters {@code contract} and {@code name} select. */
     CONTRACT,
+    /** Clients that may read all of the contract {@code log}. */
+    LOG,
     /** Clients that may read the history of the table which the parameters {@code contract} and {@code name} select. */
     HISTORY;
 
@@ -40,6 +43,7 @@ public enum RouteAccess {
             case CLIENT, SIGNED_IN_CLIENT -> Optional.of(AccessScope.CLIENT);
             case PERSONAL -> Optional.of(AccessScope.PERSONAL);
             case CONTRACT -> Optional.of(AccessScope.ofContract(parameters));
+            case LOG -> Optional.of(AccessScope.ofNamespace(LogContract.ID.name()));
             case HISTORY -> Optional.of(AccessScope.ofHistory(parameters));
         };
     }
