@@ -2,6 +2,11 @@ package org.tallystick.cli;
 
 import static org.tallystick.internal.codec.JsonText.object;
 
+import java.util.Set;
+import org.tallystick.model.Bytes;
+import org.tallystick.contract.Reason;
+import org.tallystick.internal.codec.JsonNode;
+import org.tallystick.internal.codec.JsonText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,6 +48,8 @@ import picocli.CommandLine.Parameters;
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             KeyValueCommands.PutKey.class,
+            KeyValueCommands.ImportKeys.class,
+            KeyValueCommands.PutChunk.class,
             KeyValueCommands.GetKey.class,
             KeyValueCommands.DeleteKey.class,
             KeyValueCommands.ListByPrefix.class,
@@ -121,6 +128,60 @@ final class KeyValueCommands implements NamedStoreCommand.Family {
             Call<Long> call =
                     new KeyValueContract.Put(name, key, source.content(text), Optional.ofNullable(expectedVersion));
             return send(node, call, version -> "Version: " + version);
+        }
+    }
+
+    @Command(
+            name = "import",
+            description = "Set a key for each line of a file, in order.",
+            footer = "%nEach line is {\"key\": KEY, \"text\": TEXT} or {\"key\": KEY, \"bytes\": HEX}.")
+    static final class ImportKeys extends ImportCommand {
+        @Override
+        String checkCommand(String name) {
+            return "kv get " + name + " KEY";
+        }
+    }
+
+    @Command(name = ImportChunkCommand.NAME, hidden = true)
+    static class PutChunk extends ImportChunkCommand<KeyValueContract.Put, KeyValueContract.WriteResults> {
+        @Override
+        KeyValueContract.Put parse(String line) throws MalformedException {
+            Map<String, JsonNode> members = JsonText.parse(line).members();
+            boolean isText = members.keySet().equals(Set.of("key", "text"));
+            if (!isText && !members.keySet().equals(Set.of("key", "bytes"))) {
+                throw new MalformedException("expected the members key and text, or key and bytes");
+            }
+            Content content = isText
+                    ? Content.of(members.get("text").text())
+                    : Content.of(Bytes.fromHex(members.get("bytes").text()));
+            return new KeyValueContract.Put(name, members.get("key").text(), content, Optional.empty());
+        }
+
+        @Override
+        int maxBatchSize() {
+            return KeyValueContract.MAX_BATCH_SIZE;
+        }
+
+        @Override
+        Call<KeyValueContract.WriteResults> batchOf(
+                List<KeyValueContract.Put> puts, Bytes nonce, Optional<Bytes> after) {
+            List<KeyValueContract.Write> writes = puts.stream()
+                    .map(put -> new KeyValueContract.Write(put.key(), Optional.of(put.content()), Optional.empty()))
+                    .toList();
+            return new KeyValueContract.WriteAll(name, writes, nonce, after);
+        }
+
+        @Override
+        Optional<Reason> predictRefusal(Ledger ledger, AccountId sender, KeyValueContract.Put put) {
+            return ledger.state()
+                    .queryBlocking(new KeyValueContract.Get(name, put.key()))
+                    .filter(old -> !old.owner().equals(sender))
+                    .map(old -> new KeyValueContract.NotTheKeyOwner(put.key(), old.owner()));
+        }
+
+        @Override
+        boolean isRefused(KeyValueContract.WriteResults result, int position) {
+            return !(result.results().get(position) instanceof KeyValueContract.Written);
         }
     }
 

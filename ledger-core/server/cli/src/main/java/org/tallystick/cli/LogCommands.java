@@ -2,6 +2,7 @@ package org.tallystick.cli;
 
 import static org.tallystick.internal.codec.JsonText.object;
 
+import org.tallystick.model.Bytes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,6 +32,8 @@ import picocli.CommandLine.Parameters;
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             LogCommands.AppendEntry.class,
+            LogCommands.ImportEntries.class,
+            LogCommands.AppendChunk.class,
             LogCommands.GetEntry.class,
             LogCommands.ReadEntries.class,
             LogCommands.ShowSize.class,
@@ -100,6 +103,35 @@ final class LogCommands implements NamedStoreCommand.Family {
         Reply execute(RunningNode node) {
             Call<Long> call = new LogContract.Append(name, source.content(text), Optional.ofNullable(expectedIndex));
             return send(node, call, index -> "Index: " + index);
+        }
+    }
+
+    @Command(name = "import", description = "Append each line of a file as an entry, in order.")
+    static final class ImportEntries extends ImportCommand {
+        @Override
+        String checkCommand(String name) {
+            return "log read " + name;
+        }
+    }
+
+    @Command(name = ImportChunkCommand.NAME, hidden = true)
+    static final class AppendChunk extends ImportChunkCommand<LogContract.Append, LogContract.Indexes> {
+        @Override
+        LogContract.Append parse(String line) {
+            return new LogContract.Append(name, line);
+        }
+
+        @Override
+        int maxBatchSize() {
+            return LogContract.MAX_BATCH_SIZE;
+        }
+
+        @Override
+        Call<LogContract.Indexes> batchOf(List<LogContract.Append> writes, Bytes nonce, Optional<Bytes> after) {
+            List<LogContract.NewEntry> entries = writes.stream()
+                    .map(write -> new LogContract.NewEntry(write.content(), Optional.empty()))
+                    .toList();
+            return new LogContract.AppendAll(name, entries, nonce, after);
         }
     }
 

@@ -1,5 +1,6 @@
 package org.tallystick.cli;
 
+import java.nio.file.Files;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -28,6 +29,10 @@ final class ProcessConsole {
 
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
+    // S_IFMT and S_IFCHR of POSIX.
+    private static final int FILE_TYPE_MASK = 0xF000;
+    private static final int CHARACTER_DEVICE = 0x2000;
+
     private static final String FULL_HEAP_MESSAGE = "The heap is nearly full, and garbage collection took over "
             + GcThrashingDetector.MAX_COLLECTING_PERCENT + " % of the last " + GcThrashingDetector.WINDOW.toSeconds()
             + " s. The process exits; start it again. If this recurs, give it more memory, or raise -Xmx in JAVA_OPTS.";
@@ -54,6 +59,17 @@ final class ProcessConsole {
 
     Writer err() {
         return new OutputStreamWriter(err, StandardCharsets.UTF_8);
+    }
+
+    /** {@link System#console()} is only the fallback: it ignores standard error, and is absent whenever the input is a pipe. */
+    @SuppressWarnings("SystemConsoleNull") // it is null without a terminal, except in JDK 22 to 24
+    boolean isErrorOnTerminal() {
+        try {
+            int mode = (Integer) Files.getAttribute(Path.of("/dev/fd/2"), "unix:mode");
+            return (mode & FILE_TYPE_MASK) == CHARACTER_DEVICE;
+        } catch (IOException | UnsupportedOperationException e) {
+            return System.console() != null;
+        }
     }
 
     /** From now on output never blocks, and only a stop signal or a heap that stays full terminates the process. */

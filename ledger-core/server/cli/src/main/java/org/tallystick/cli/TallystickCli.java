@@ -239,6 +239,11 @@ public final class TallystickCli {
         console.ifPresent(own -> own.superviseUntil(stop));
     }
 
+    /** Returns standard error if it is a terminal, and otherwise a writer that discards its output. */
+    PrintWriter terminal() {
+        return console.filter(ProcessConsole::isErrorOnTerminal).isPresent() ? err : new PrintWriter(Writer.nullWriter());
+    }
+
     /** Runs a command line, and returns its exit code. */
     int execute(String... args) {
         int code = dispatch(args);
