@@ -1,11 +1,10 @@
 package org.tallystick.api;
 
-import java.util.function.UnaryOperator;
-import org.tallystick.model.LedgerException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.store.Content;
 import org.tallystick.contract.store.LogContract;
@@ -14,6 +13,7 @@ import org.tallystick.contract.store.StoreRecords;
 import org.tallystick.contract.store.WriteAccess;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.LedgerException;
 import org.tallystick.proof.LogEntryProof;
 
 /**

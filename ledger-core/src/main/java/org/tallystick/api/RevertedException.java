@@ -1,11 +1,10 @@
 package org.tallystick.api;
 
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletableFuture;
-import org.tallystick.support.Experimental;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.UnaryOperator;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.ContractCodec;
@@ -17,6 +16,7 @@ import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.SafeText;
 import org.tallystick.schema.decoder.SchemaDecoder;
+import org.tallystick.support.Experimental;
 
 /**
  * A contract reverted or failed; the call had no effect.
@@ -87,7 +87,8 @@ public final class RevertedException extends LedgerException {
     static CompletableFuture<Boolean> unlessReverted(CompletableFuture<?> write, Class<? extends Reason> expected) {
         return write.handle((result, failure) -> {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-            if (cause == null || (cause instanceof RevertedException reverted && expected.isInstance(reverted.reason))) {
+            if (cause == null
+                    || (cause instanceof RevertedException reverted && expected.isInstance(reverted.reason))) {
                 return cause == null;
             }
             throw new CompletionException(cause);

@@ -1,18 +1,18 @@
 package org.tallystick.proof;
 
-import org.tallystick.support.Experimental;
-import org.tallystick.contract.store.StoreRecords;
-import org.tallystick.contract.store.LogEntry;
-import org.tallystick.contract.store.LogContract;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.tallystick.contract.store.LogContract;
+import org.tallystick.contract.store.LogEntry;
+import org.tallystick.contract.store.StoreRecords;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.KeyProof;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.SafeText;
 import org.tallystick.model.SignedTransaction;
+import org.tallystick.support.Experimental;
 
 /** An assertion about the {@link Proof#subject() block} of a proof, with its Merkle path. */
 public sealed interface Claim {

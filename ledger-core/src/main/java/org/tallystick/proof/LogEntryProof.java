@@ -1,14 +1,14 @@
 package org.tallystick.proof;
 
-import org.tallystick.support.Experimental;
-import org.tallystick.contract.store.LogContract.EntryPath;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.store.LogContract;
+import org.tallystick.contract.store.LogContract.EntryPath;
 import org.tallystick.contract.store.LogEntry;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
+import org.tallystick.support.Experimental;
 
 /**
  * A proof of one entry of an append-only log. Its file is an ordinary {@link Proof}, which {@code tallystick check-proof} also
@@ -47,7 +47,12 @@ public final class LogEntryProof {
                 .toList();
         return new LogEntryProof(
                 logged,
-                new Proof(ofSegment.steps(), ofSegment.attested(), ofSegment.certificate(), ofSegment.ancestor(), claims));
+                new Proof(
+                        ofSegment.steps(),
+                        ofSegment.attested(),
+                        ofSegment.certificate(),
+                        ofSegment.ancestor(),
+                        claims));
     }
 
     /**

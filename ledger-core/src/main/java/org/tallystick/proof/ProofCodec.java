@@ -1,8 +1,5 @@
 package org.tallystick.proof;
 
-import org.tallystick.contract.store.StoreRecords;
-import org.tallystick.contract.store.LogContract.EntryPath;
-import org.tallystick.contract.store.Content;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.codec.CanonicalReader;
@@ -11,6 +8,9 @@ import org.tallystick.codec.ConfigCodec;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.store.Content;
+import org.tallystick.contract.store.LogContract.EntryPath;
+import org.tallystick.contract.store.StoreRecords;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.codec.KeyProofCodec;
@@ -151,7 +151,8 @@ final class ProofCodec {
         EntryPath path = logged.path();
         writeHeld(out, logged.segment());
         out.text(logged.log()).u64(path.segment()).u64(logged.index()).raw(path.salt());
-        out.u8(path.content().bytes().isPresent() ? 1 : 0).bytes16(path.content().asBytes());
+        out.u8(path.content().bytes().isPresent() ? 1 : 0)
+                .bytes16(path.content().asBytes());
         writePath(out, path.siblings());
     }
 

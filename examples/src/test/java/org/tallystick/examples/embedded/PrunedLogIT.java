@@ -79,7 +79,8 @@ class PrunedLogIT {
                     .toList()
                     .forEach(CompletableFuture::join);
             await().atMost(TIMEOUT)
-                    .until(() -> seen.size() == ENTRIES + 100 || subscription.ended().isDone());
+                    .until(() ->
+                            seen.size() == ENTRIES + 100 || subscription.ended().isDone());
         }
         assertThat(seen)
                 .isEqualTo(IntStream.range(0, ENTRIES + 100)

@@ -1,11 +1,7 @@
 package org.tallystick.contract.store;
 
-import static org.tallystick.contract.store.StoreRecords.NONCE_SIZE;
-import org.tallystick.contract.store.StoreRecords.Writer;
-import org.tallystick.internal.contract.SystemContext;
-import org.tallystick.model.Receipt;
-import org.tallystick.model.MaxItems;
 import static org.tallystick.contract.store.StoreRecords.MAX_NAME;
+import static org.tallystick.contract.store.StoreRecords.NONCE_SIZE;
 import static org.tallystick.contract.store.StoreRecords.requireName;
 import static org.tallystick.contract.store.StoreRecords.requireNotNegative;
 
@@ -25,12 +21,16 @@ import org.tallystick.contract.RecordGroups;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.store.StoreRecords.Name;
+import org.tallystick.contract.store.StoreRecords.Writer;
 import org.tallystick.internal.contract.ActionTracker;
+import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.text.TextBounds;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.MaxBytes;
+import org.tallystick.model.MaxItems;
+import org.tallystick.model.Receipt;
 import org.tallystick.support.Experimental;
 
 /**
@@ -363,12 +363,14 @@ public final class KeyValueContract extends RecordContract {
 
     private long put(Put call, CallContext context) throws ContractRevert {
         access.requireWriter(context, call.store());
-        return writeOne(context, call.store(), new Write(call.key(), Optional.of(call.content()), call.expectedVersion()));
+        return writeOne(
+                context, call.store(), new Write(call.key(), Optional.of(call.content()), call.expectedVersion()));
     }
 
     private boolean delete(Delete call, CallContext context) throws ContractRevert {
         access.requireWriterIfExists(context, call.store());
-        return writeOne(context, call.store(), new Write(call.key(), Optional.empty(), call.expectedVersion())) != ABSENT;
+        return writeOne(context, call.store(), new Write(call.key(), Optional.empty(), call.expectedVersion()))
+                != ABSENT;
     }
 
     private long writeOne(CallContext context, String store, Write write) throws ContractRevert {

@@ -1,12 +1,7 @@
 package org.tallystick.contract.store;
 
-import static org.tallystick.contract.store.StoreRecords.NONCE_SIZE;
-import org.tallystick.contract.store.StoreRecords.Writer;
-import org.tallystick.internal.contract.SystemContext;
-import org.tallystick.internal.merkle.MerkleTree;
-import org.tallystick.internal.merkle.MerkleProofs;
-import org.tallystick.model.MaxItems;
 import static org.tallystick.contract.store.StoreRecords.MAX_NAME;
+import static org.tallystick.contract.store.StoreRecords.NONCE_SIZE;
 import static org.tallystick.contract.store.StoreRecords.requireName;
 import static org.tallystick.contract.store.StoreRecords.requireNotNegative;
 
@@ -26,11 +21,16 @@ import org.tallystick.contract.RecordGroups;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.store.StoreRecords.Name;
+import org.tallystick.contract.store.StoreRecords.Writer;
+import org.tallystick.internal.contract.SystemContext;
+import org.tallystick.internal.merkle.MerkleProofs;
+import org.tallystick.internal.merkle.MerkleTree;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
+import org.tallystick.model.MaxItems;
 import org.tallystick.support.Experimental;
 
 /**
@@ -97,7 +97,8 @@ public final class LogContract extends RecordContract {
         public AppendAll {
             requireName(log);
             entries = List.copyOf(entries);
-            long bytes = entries.stream().mapToLong(entry -> entry.content().size()).sum();
+            long bytes =
+                    entries.stream().mapToLong(entry -> entry.content().size()).sum();
             StoreRecords.requireBatch(entries.size(), MAX_BATCH_SIZE, bytes, nonce);
         }
     }
@@ -118,7 +119,8 @@ public final class LogContract extends RecordContract {
      * @param skipped the positions in the call, from 0 and ascending, of the entries whose condition has failed
      */
     @Experimental
-    public record Indexes(long first, @MaxItems(MAX_BATCH_SIZE) List<Integer> skipped) {}
+    public record Indexes(
+            long first, @MaxItems(MAX_BATCH_SIZE) List<Integer> skipped) {}
 
     /** Allows an account to append, or revokes that. For the owner. */
     @Label(in = "en", value = "Account {account} {allowed} append to the log {log}.")
@@ -256,7 +258,8 @@ public final class LogContract extends RecordContract {
      * @param nonce that of the {@link AppendAll}; empty for an {@link Append}
      */
     @Experimental
-    public record Entries(List<Content> contents, @MaxBytes(NONCE_SIZE) Bytes nonce) {}
+    public record Entries(
+            List<Content> contents, @MaxBytes(NONCE_SIZE) Bytes nonce) {}
 
     /**
      * The key of the table {@code segments}.
@@ -304,7 +307,10 @@ public final class LogContract extends RecordContract {
                 (call, context) -> access.setWriter(context, call.log(), call.account(), call.allowed()));
         voidCall(SetOpen.class, (call, context) -> access.setOpen(context, call.log(), call.open()));
         voidCall(SetOwner.class, (call, context) -> access.setOwner(context, call.log(), call.owner()));
-        query(Get.class, (query, state) -> read(new Read(query.log(), query.index(), 1), state).entries().stream().findFirst());
+        query(
+                Get.class,
+                (query, state) -> read(new Read(query.log(), query.index(), 1), state).entries().stream()
+                        .findFirst());
         query(PathTo.class, this::pathTo);
         query(Read.class, this::read);
         query(SizeOf.class, (query, state) -> sizeOf(state, query.log()).entries());

@@ -1,10 +1,10 @@
 package org.tallystick.contract.store;
 
-import org.tallystick.model.Bytes;
 import org.tallystick.contract.Label;
 import org.tallystick.contract.Reason;
 import org.tallystick.internal.text.TextBounds;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.support.Experimental;
 

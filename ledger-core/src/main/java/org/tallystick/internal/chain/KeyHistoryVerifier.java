@@ -1,16 +1,16 @@
 package org.tallystick.internal.chain;
 
-import org.tallystick.internal.state.StateRecords;
-import org.tallystick.codec.MalformedException;
-import org.tallystick.model.Bytes;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.chain.KeyHistoryStore.IndexRow;
 import org.tallystick.internal.execution.KeyWrite;
 import org.tallystick.internal.index.BlockRanges;
+import org.tallystick.internal.state.StateRecords;
 import org.tallystick.internal.state.StateRows;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.StorageException;

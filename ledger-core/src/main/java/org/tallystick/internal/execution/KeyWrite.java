@@ -1,10 +1,10 @@
 package org.tallystick.internal.execution;
 
-import org.tallystick.contract.store.LogContract;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.tallystick.contract.store.LogContract;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.model.Bytes;

@@ -1,8 +1,5 @@
 package org.tallystick.internal.query;
 
-import org.tallystick.model.PublicKey;
-import org.tallystick.contract.store.KeyValueContract;
-import org.tallystick.contract.store.LogContract;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,12 +21,15 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.contract.store.KeyValueContract;
+import org.tallystick.contract.store.LogContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Fee;
+import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 
@@ -173,7 +173,8 @@ public record SigningAccountClient(
     /** Signs calls with consecutive sequence numbers. On a ledger with fees there must be only one. */
     CompletableFuture<List<SignedTransaction>> signInOneLane(List<? extends Call<?>> calls, long validUntil) {
         if (calls.size() == 1) {
-            return sign(contractOf(calls.get(0)), encode(calls.get(0)), validUntil).thenApply(List::of);
+            return sign(contractOf(calls.get(0)), encode(calls.get(0)), validUntil)
+                    .thenApply(List::of);
         }
         return lanes.acquire(id, validUntil).thenApply(slot -> {
             try {

@@ -117,7 +117,8 @@ record StoreBatch(List<QueuedWrite> writes, Call<?> call, boolean isCombined) {
 
     private void completeWrites(List<WriteResult> results, Receipt receipt, ContractCodecs codecs) {
         if (results.size() != writes.size()) {
-            throw new LedgerException("the receipt has " + results.size() + " results for " + writes.size() + " writes");
+            throw new LedgerException(
+                    "the receipt has " + results.size() + " results for " + writes.size() + " writes");
         }
         for (int i = 0; i < writes.size(); i++) {
             QueuedWrite write = writes.get(i);

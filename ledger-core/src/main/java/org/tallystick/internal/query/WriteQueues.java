@@ -100,7 +100,8 @@ final class WriteQueues {
     }
 
     private void startRound(Key key) {
-        // Completed through the callback queue, behind the results: the writes that their callbacks make join the next round.
+        // Completed through the callback queue, behind the results: the writes that their callbacks make join the next
+        // round.
         CompletableFuture<Void> ended = new CompletableFuture<>();
         try {
             List<List<QueuedWrite>> groups = takeRound(key);
@@ -157,7 +158,8 @@ final class WriteQueues {
             } else if (!canJoin(first, first, key, maxBytes)) {
                 groups.add(List.of(queue.removeFirst()));
             } else {
-                // With fees, a batch's resource limit comes from a dry run, which needs the state after its predecessors.
+                // With fees, a batch's resource limit comes from a dry run, which needs the state after its
+                // predecessors.
                 int maxGroups = queue.hasFailed || first.client.fees().isPresent() ? 1 : MAX_BATCHES_PER_ROUND;
                 while (groups.size() < maxGroups && canJoin(first, queue.waiting.peekFirst(), key, maxBytes)) {
                     groups.add(takeGroup(queue, first, key, maxBytes));

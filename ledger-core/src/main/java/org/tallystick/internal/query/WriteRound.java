@@ -51,8 +51,8 @@ final class WriteRound {
     CompletableFuture<Result> send() {
         long validUntil = batches.get(0).writes().get(0).validUntil;
         return CompletableFuture.completedFuture(batches)
-                .thenCompose(all -> client.signInOneLane(
-                        all.stream().map(StoreBatch::call).toList(), validUntil))
+                .thenCompose(all ->
+                        client.signInOneLane(all.stream().map(StoreBatch::call).toList(), validUntil))
                 .handle((signed, failure) -> failure == null
                         ? submit(signed)
                         : CompletableFuture.completedFuture(notSigned(Throwables.unwrap(failure))))
@@ -90,19 +90,26 @@ final class WriteRound {
     /** Resends the same bytes until they are final or expired. A node may have them, so a rejection no longer says anything. */
     private CompletableFuture<SubmitResult> resend(SignedTransaction transaction, SubmitResult.Indeterminate unknown) {
         CompletableFuture<SubmitResult> stillUnknown = CompletableFuture.completedFuture(unknown);
-        if (client.lanes().now() > transaction.body().validUntil() || client.backend().hasFailed()) {
+        if (client.lanes().now() > transaction.body().validUntil()
+                || client.backend().hasFailed()) {
             return stillUnknown;
         }
-        return client.retryDelays().after(RESEND_DELAY).thenCompose(isOpen -> !isOpen
-                ? stillUnknown
-                : submitOnce(transaction).exceptionally(failure -> unknown).thenCompose(result -> {
-                    if (result instanceof SubmitResult.Final || result instanceof SubmitResult.Dropped) {
-                        return CompletableFuture.completedFuture(result);
-                    }
-                    return isRejectedAs(result, Rejection.Reason.SEQUENCE_USED) && client.backend().trustsRejections()
-                            ? stillUnknown // it can no longer run, but may have
-                            : resend(transaction, unknown);
-                }));
+        return client.retryDelays()
+                .after(RESEND_DELAY)
+                .thenCompose(isOpen -> !isOpen
+                        ? stillUnknown
+                        : submitOnce(transaction)
+                                .exceptionally(failure -> unknown)
+                                .thenCompose(result -> {
+                                    if (result instanceof SubmitResult.Final
+                                            || result instanceof SubmitResult.Dropped) {
+                                        return CompletableFuture.completedFuture(result);
+                                    }
+                                    return isRejectedAs(result, Rejection.Reason.SEQUENCE_USED)
+                                                    && client.backend().trustsRejections()
+                                            ? stillUnknown // it can no longer run, but may have
+                                            : resend(transaction, unknown);
+                                }));
     }
 
     private CompletableFuture<Result> awaitFrom(int position) {

@@ -1,11 +1,11 @@
 package org.tallystick.spi.runtime;
 
-import org.tallystick.internal.crypto.JdkProvider;
-import org.tallystick.model.Bytes;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.LongPredicate;
 import java.util.random.RandomGenerator;
+import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.model.Bytes;
 import org.tallystick.support.Experimental;
 import org.tallystick.support.Scheduler;
 

@@ -1,10 +1,5 @@
 package org.tallystick.api;
 
-import org.tallystick.contract.store.LogContract.EntryPath;
-import org.tallystick.contract.store.LogContract.NewEntry;
-import org.tallystick.contract.store.LogContract.AppendAll;
-import java.util.function.Function;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -17,7 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,6 +24,9 @@ import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.KeyValueContract.ChangeKind;
 import org.tallystick.contract.store.KeyValueContract.KeyChanged;
 import org.tallystick.contract.store.LogContract;
+import org.tallystick.contract.store.LogContract.AppendAll;
+import org.tallystick.contract.store.LogContract.EntryPath;
+import org.tallystick.contract.store.LogContract.NewEntry;
 import org.tallystick.contract.store.LogEntry;
 import org.tallystick.contract.store.WriteAccess;
 import org.tallystick.model.Bytes;
@@ -223,7 +223,8 @@ class StoresTest {
         assertThat(store.get("key").join().orElseThrow().text()).isEqualTo("value 299");
         List<LogEntry> entries = new CopyOnWriteArrayList<>();
         try (Subscription subscription = log.subscribe(0, entries::add)) {
-            await().atMost(WAIT).until(() -> entries.size() == 3_000 || subscription.ended().isDone());
+            await().atMost(WAIT)
+                    .until(() -> entries.size() == 3_000 || subscription.ended().isDone());
         }
         assertThat(entries).hasSize(3_000).allMatch(entry -> entry.text().equals("entry " + entry.index()));
         assertThat(entries.stream().map(LogEntry::transaction).distinct()).hasSizeLessThan(1_500);
@@ -269,7 +270,8 @@ class StoresTest {
         try (Subscription subscription = log.subscribe(2, entry -> seen.add(entry.text()))) {
             log.append("a").join();
             appendAsOneSegment("b", "c", "d");
-            await().atMost(WAIT).until(() -> seen.size() == 2 || subscription.ended().isDone());
+            await().atMost(WAIT)
+                    .until(() -> seen.size() == 2 || subscription.ended().isDone());
         }
         assertThat(seen).containsExactly("c", "d");
     }
@@ -305,7 +307,8 @@ class StoresTest {
 
         assertThat(LogEntryProof.read("audit", 1, file).verify(verifier).text()).isEqualTo("disclosed");
         assertThat(file.toHex())
-                .doesNotContain(Bytes.utf8("secret").toHex(), Bytes.utf8("sixteen").toHex());
+                .doesNotContain(
+                        Bytes.utf8("secret").toHex(), Bytes.utf8("sixteen").toHex());
         assertThatThrownBy(() -> LogEntryProof.read("audit", 2, file)).hasMessageContaining("not about entry 2");
         assertThatThrownBy(() -> LogEntryProof.read("other", 1, file)).hasMessageContaining("not about entry 1");
         Proof real = Proof.read(file);
@@ -327,8 +330,10 @@ class StoresTest {
         EntryPath path = real.path();
         Claim.Held row = real.segment();
         Function<Content, EntryPath> with = content -> new EntryPath(1, content, path.salt(), path.siblings());
-        EntryPath otherPath = new EntryPath(1, other.path().content(), other.path().salt(), List.of());
-        Claim.Held otherRow = new Claim.Held(row.space(), row.key(), other.segment().value(), row.proof());
+        EntryPath otherPath =
+                new EntryPath(1, other.path().content(), other.path().salt(), List.of());
+        Claim.Held otherRow =
+                new Claim.Held(row.space(), row.key(), other.segment().value(), row.proof());
         return List.of(
                 new Claim.Logged("audit", 1, with.apply(Content.of("changed")), row),
                 new Claim.Logged("audit", 1, with.apply(Content.of(Bytes.utf8("disclosed"))), row),

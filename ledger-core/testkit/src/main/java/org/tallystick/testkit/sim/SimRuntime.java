@@ -1,6 +1,5 @@
 package org.tallystick.testkit.sim;
 
-import org.tallystick.model.Bytes;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Objects;
@@ -9,6 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
 import java.util.random.RandomGenerator;
+import org.tallystick.model.Bytes;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**

@@ -1,42 +1,41 @@
 package org.tallystick.contract.store;
 
-import java.util.Random;
-import java.util.Collections;
-import java.time.Instant;
-import org.tallystick.contract.store.StoreRecords.OutOfOrder;
-import org.tallystick.contract.access.AccessContract.Stopped;
-import org.tallystick.contract.access.AccessContract.Halt;
-import org.tallystick.contract.access.AccessContract.Veto;
-import org.tallystick.contract.access.AccessContract.Stop;
-import org.tallystick.contract.store.KeyValueContract.OtherOwner;
-import org.tallystick.contract.store.KeyValueContract.OtherVersion;
-import org.tallystick.contract.store.KeyValueContract.Written;
-import org.tallystick.contract.store.KeyValueContract.Write;
-import org.tallystick.contract.store.KeyValueContract.WriteAll;
-import org.tallystick.contract.store.LogContract.Indexes;
-import org.tallystick.contract.store.LogContract.NewEntry;
-import org.tallystick.contract.store.LogContract.AppendAll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.CallBatch;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
+import org.tallystick.contract.access.AccessContract.Halt;
+import org.tallystick.contract.access.AccessContract.Stop;
+import org.tallystick.contract.access.AccessContract.Stopped;
+import org.tallystick.contract.access.AccessContract.Veto;
 import org.tallystick.contract.store.KeyValueContract.Delete;
 import org.tallystick.contract.store.KeyValueContract.ListKeys;
 import org.tallystick.contract.store.KeyValueContract.NotTheKeyOwner;
+import org.tallystick.contract.store.KeyValueContract.OtherOwner;
+import org.tallystick.contract.store.KeyValueContract.OtherVersion;
 import org.tallystick.contract.store.KeyValueContract.Put;
 import org.tallystick.contract.store.KeyValueContract.SetKeyOwner;
 import org.tallystick.contract.store.KeyValueContract.VersionMismatch;
+import org.tallystick.contract.store.KeyValueContract.Write;
+import org.tallystick.contract.store.KeyValueContract.WriteAll;
+import org.tallystick.contract.store.KeyValueContract.Written;
 import org.tallystick.contract.store.LogContract.Append;
+import org.tallystick.contract.store.LogContract.AppendAll;
+import org.tallystick.contract.store.LogContract.Indexes;
+import org.tallystick.contract.store.LogContract.NewEntry;
 import org.tallystick.contract.store.LogContract.Read;
 import org.tallystick.contract.store.LogContract.SetOpen;
 import org.tallystick.contract.store.LogContract.SetOwner;
@@ -44,6 +43,7 @@ import org.tallystick.contract.store.LogContract.SetWriter;
 import org.tallystick.contract.store.StoreRecords.NameReserved;
 import org.tallystick.contract.store.StoreRecords.NotAWriter;
 import org.tallystick.contract.store.StoreRecords.NotTheOwner;
+import org.tallystick.contract.store.StoreRecords.OutOfOrder;
 import org.tallystick.contract.store.StoreRecords.TooManyWriters;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -88,8 +88,8 @@ class StoreContractsTest {
     void aFailedConditionSkipsOnlyItsEntry() throws ContractRevert {
         harness.call(alice, new Append("l", "a"));
 
-        Indexes indexes =
-                harness.call(alice, appendAll(List.of(entry("x", 0L), entry("b", 1L), entry("y", 1L), entry("c", null))));
+        Indexes indexes = harness.call(
+                alice, appendAll(List.of(entry("x", 0L), entry("b", 1L), entry("y", 1L), entry("c", null))));
 
         assertThat(indexes).isEqualTo(new Indexes(1, List.of(0, 2)));
         assertThat(harness.events()).containsExactly(new LogContract.Appended("l", 1, 2, alice));

@@ -151,7 +151,8 @@ class WriteQueuesTest {
     }
 
     private SubmitResult unknown() {
-        return new SubmitResult.Indeterminate(TransactionCodec.id(inFlight.get(0).body()), "for the test");
+        return new SubmitResult.Indeterminate(
+                TransactionCodec.id(inFlight.get(0).body()), "for the test");
     }
 
     private List<Integer> logged() throws ContractRevert {
@@ -189,7 +190,9 @@ class WriteQueuesTest {
 
         assertThat(inFlight).extracting(Submitted::size).containsExactly(2, 2, 1);
         assertThat(inFlight).extracting(submitted -> submitted.body().lane()).containsOnly(0);
-        assertThat(inFlight).extracting(submitted -> submitted.body().sequence()).containsExactly(0L, 1L, 2L);
+        assertThat(inFlight)
+                .extracting(submitted -> submitted.body().sequence())
+                .containsExactly(0L, 1L, 2L);
         executeAll();
         assertThat(outcomes(writes)).containsExactly("1", "2", "3", "4", "5");
         assertThat(logged()).containsExactly(0, 1, 2, 3, 4, 5);
@@ -373,7 +376,8 @@ class WriteQueuesTest {
     @Test
     void onlyCallsOfLogsAndStoresAreQueued() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> client.enqueue("l", new TokenContract.Transfer(Hash.ZERO, alice, Amount.of(1), Bytes.EMPTY)))
+                .isThrownBy(() ->
+                        client.enqueue("l", new TokenContract.Transfer(Hash.ZERO, alice, Amount.of(1), Bytes.EMPTY)))
                 .withMessageContaining("use call for token");
     }
 

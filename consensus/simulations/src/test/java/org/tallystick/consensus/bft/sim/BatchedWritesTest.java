@@ -107,7 +107,8 @@ class BatchedWritesTest {
         List<LogEntry> entries = new ArrayList<>();
         LogContract.Page page;
         do {
-            page = cluster.await(cluster.machine(3), ledger -> ledger.log("shared").read(entries.size(), 500));
+            page = cluster.await(
+                    cluster.machine(3), ledger -> ledger.log("shared").read(entries.size(), 500));
             entries.addAll(page.entries());
         } while (page.next().isPresent());
         return entries;
