@@ -85,7 +85,7 @@ public final class SampleLedger {
     }
 
     /** Appends one segment to a log. */
-    void append(String log, Content... contents) {
+    public void append(String log, Content... contents) {
         List<LogContract.NewEntry> entries = Stream.of(contents)
                 .map(content -> new LogContract.NewEntry(content, Optional.empty()))
                 .toList();

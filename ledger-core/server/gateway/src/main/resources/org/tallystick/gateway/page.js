@@ -79,7 +79,8 @@ async function keepUpToDate(client, signal) {
     if (isWatched && isDue) {
       refreshesDue = Math.max(0, refreshesDue - 1);
       const startedAt = performance.now();
-      await readStatus(session.client).then(refresh, () => {}); // the stream reports a lost connection
+      // The stream reports a lost connection.
+      await readStatus(session.client).then(refresh, () => {});
       backoffMillis = Math.min(BACKOFF_FACTOR * (performance.now() - startedAt), MAX_BACKOFF_MILLIS);
     }
     if (isWatched) {
@@ -96,7 +97,8 @@ async function openSession() {
   session.key = (await currentSignIn())?.key ?? (await Key.load(OWN_KEY));
   const client = await openClient(session.key);
   forgetNames();
-  delete session.status?.readableContracts; // another key has other rights
+  // Another key has other rights.
+  delete session.status?.readableContracts;
   await readStatus(client);
   return client;
 }
@@ -115,7 +117,8 @@ async function start({ isRetry = false } = {}) {
     obstacle = null;
   } catch (error) {
     obstacle = /** @type {LedgerError} */ (error);
-    showConnection(true); // the screen explains the error, so no banner is needed
+    // The screen explains the error, so no banner is needed.
+    showConnection(true);
     setTimeout(() => signal.aborted || start({ isRetry: true }), RETRY_MILLIS);
   }
   if (isRetry && obstacle?.reason === reasonBefore) {

@@ -4,6 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
 import org.tallystick.crypto.PrivateKey;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Properties;
+import org.tallystick.api.AppendOnlyLog;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.model.Genesis;
+import org.tallystick.contract.store.LogEntry;
+import org.tallystick.gateway.internal.response.ResponseJson;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +41,9 @@ class GatewayLogTest extends GatewayFixture {
     private static final String LOG = "a/..//b/";
 
     private static final String APPENDED = "/v1/streams/events?contract=log&name=Appended&wait=false&from=";
+
+    /** Proofs that a node has made, which the JavaScript client verifies too. {@code -Dvectors.update} records them again. */
+    private static final Path VECTORS = Path.of("../../src/test/resources/formats/log-entries.txt");
 
     @BeforeEach
     void openWithStores() {
@@ -104,6 +118,38 @@ class GatewayLogTest extends GatewayFixture {
         assertThat(outcome(get("/v1/proofs/entries/0?log=other"))).isEqualTo("404 NOT_FOUND");
         assertThat(List.of("0", "0?log=a*b", "-1?log=a", "x?log=a"))
                 .allSatisfy(wrong -> assertThat(outcome(get("/v1/proofs/entries/" + wrong))).isEqualTo("400 MALFORMED"));
+    }
+
+    @Test
+    void theRecordedProofsOfEntriesAreValid() throws Exception {
+        if (System.getProperty("vectors.update") != null) {
+            recordVectors();
+        }
+        Properties vectors = new Properties();
+        vectors.load(new StringReader(Files.readString(VECTORS)));
+        Genesis genesis = GenesisCodec.decode(Bytes.fromHex(vectors.getProperty("genesis")));
+        LightClient verifier = LightClient.of(genesis, new BftEngine()::finalityVerifier);
+
+        for (int index : List.of(0, 1, 3)) {
+            Bytes file = Bytes.fromHex(vectors.getProperty("proof." + index));
+            LogEntry entry = LogEntryProof.read(LOG, index, file).verify(verifier);
+            assertThat(JSON.readTree(ResponseJson.text(entry)))
+                    .isEqualTo(JSON.readTree(vectors.getProperty("entry." + index)));
+        }
+    }
+
+    private void recordVectors() throws IOException {
+        AppendOnlyLog log = ledger.log(LOG).as(ledger.account(MUNICIPALITY));
+        log.append(Bytes.fromHex("00ff")).join();
+        appendAll(List.of("one", "two", "drie én", "four", "five"));
+        List<String> lines = new ArrayList<>();
+        lines.add("# A genesis, and for three entries of one log the result of the query Get and a proof file.");
+        lines.add("genesis = " + GenesisCodec.encode(ledger.genesis()).toHex());
+        for (int index : List.of(0, 1, 3)) {
+            lines.add("entry." + index + " = " + ResponseJson.text(log.get(index).join().orElseThrow()));
+            lines.add("proof." + index + " = " + log.prove(index).join().toBytes().toHex());
+        }
+        Files.writeString(VECTORS, String.join("\n", lines) + "\n");
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.HttpRequest;
+import org.tallystick.contract.store.Content;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -65,7 +66,9 @@ public final class GatewayCases {
     private final SignedTransaction transaction = sample.transactions().get(1);
     private final Hash id = TransactionCodec.id(transaction.body());
 
-    private GatewayCases() {}
+    private GatewayCases() {
+        sample.append("a/b", Content.of("one"), Content.of("two"));
+    }
 
     public static List<FuzzCase> all() {
         GatewayCases cases = new GatewayCases();

@@ -128,11 +128,19 @@ export function tag(purpose) {
 }
 
 /**
+ * @param {string} hashName as Web Crypto has it
+ * @param {BytePart} content
+ */
+export async function digest(hashName, content) {
+  return new Uint8Array(await crypto.subtle.digest(hashName, join(content)));
+}
+
+/**
  * @param {ByteParts} parts
  * @returns {Promise<string>} the SHA-256 hash of the joined parts
  */
 export async function sha256(...parts) {
-  return toHex(new Uint8Array(await crypto.subtle.digest('SHA-256', join(parts))));
+  return toHex(await digest('SHA-256', parts));
 }
 
 /** Reads fields sequentially. Each method throws MALFORMED if its field is missing or invalid. */

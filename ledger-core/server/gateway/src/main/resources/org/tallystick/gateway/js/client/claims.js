@@ -1,7 +1,24 @@
-// Verifies Merkle proofs of transactions, receipts and state values against a final block.
-import { ByteReader, HASH_SIZE, U16, U32, U64, U8, ZERO_HASH, sha256, sized, tag, toHex, utf8 } from './bytes.js';
+// Verifies Merkle proofs of transactions, receipts, state values and log entries against a final block.
+import {
+  ByteReader,
+  HASH_SIZE,
+  U16,
+  U32,
+  U64,
+  U8,
+  ZERO_HASH,
+  fromUtf8,
+  join,
+  sha256,
+  sized,
+  tag,
+  toHex,
+  uint,
+  utf8,
+} from './bytes.js';
 import { check, checkProven } from './errors.js';
 import { VERSION_WITH_FEE, transactionId } from './signing.js';
+import { instantText } from './values.js';
 
 /** @import { BytePart } from './bytes.js' */
 /** @import { Header } from './finality.js' */
@@ -28,17 +45,36 @@ import { VERSION_WITH_FEE, transactionId } from './signing.js';
  */
 
 /**
+ * An entry of an append-only log, as the query `Get` returns it.
+ * @typedef {object} LogEntry
+ * @property {string} log
+ * @property {string} index
+ * @property {{text?: string, bytes?: string}} content one of the two; bytes in hexadecimal
+ * @property {string} sender
+ * @property {string} time
+ * @property {string} transaction
+ */
+
+/**
  * @typedef {object} Claims
  * @property {ClaimedTransaction[]} transactions
  * @property {ClaimedReceipt[]} receipts
  * @property {ClaimedValue[]} values
+ * @property {LogEntry[]} entries
  * @property {{height: number, hash: string}[]} links older blocks from which the attested block descends
  */
 
 const MAX_CLAIMS = 1_000;
 const MAX_PATH_LENGTH = 64;
 const KEY_BITS = 8 * HASH_SIZE;
-const RECEIPT_SALT_SIZE = 16;
+const SALT_SIZE = 16;
+
+/** The number of the table `segments` in the contract `log`. */
+const SEGMENTS = 2;
+
+/** What the encoding of a contract record adds to a `long` and to an `int`. */
+const LONG_BIAS = 2n ** 63n;
+const INT_BIAS = 2 ** 31;
 
 /** The 32-bit FNV-1a constants. */
 const FNV = { basis: 0x811c9dc5, prime: 0x01000193 };
@@ -48,7 +84,7 @@ const SALT_KEY = { kind: 0x62, size: 5 };
 
 /** The domain separation byte for hashing Merkle tree and state trie nodes. */
 const NodeKind = { LEAF: 0, INNER: 1 };
-const ClaimKind = { TRANSACTION: 1, RECEIPT: 2, VALUE: 3, LINK: 5 };
+const ClaimKind = { TRANSACTION: 1, RECEIPT: 2, VALUE: 3, LINK: 5, ENTRY: 6 };
 const OutcomeKind = { SUCCEEDED: 1, REVERTED: 2, FAILED: 3, REVERTED_IN_BATCH: 4 };
 const PathEnd = { EMPTY_SUBTREE: 0, OWN_LEAF: 1, OTHER_LEAF: 2 };
 
@@ -107,7 +143,7 @@ export function readPath(input) {
  * @param {{index: number, size: number, root: string}} place
  */
 export async function isIncluded(entry, path, { index, size, root }) {
-  return index < size && (await listRoot(entry, index, size, path)) === root;
+  return index >= 0 && index < size && (await listRoot(entry, index, size, path)) === root;
 }
 
 /**
@@ -287,7 +323,7 @@ function readReceipt(input) {
     ...readOutcome(input),
     resources: input.bigUint(U64),
     events: input.list(U8, () => readRecord(input)),
-    salt: toHex(input.raw(RECEIPT_SALT_SIZE)),
+    salt: toHex(input.raw(SALT_SIZE)),
     ...(hasFee && { fee: { payer: input.hash(), amount: String(input.bigUint(U64)) } }),
   };
 }
@@ -331,6 +367,33 @@ async function checkValueClaim(input, block) {
 }
 
 /**
+ * Verifies the row of a log's segment, and an entry's path to the root in that row.
+ * @param {ByteReader} input
+ * @param {Header} block
+ * @returns {Promise<LogEntry>}
+ */
+async function checkEntryClaim(input, block) {
+  const { space, key, value } = await checkValueClaim(input, block);
+  const log = input.text();
+  const segmentKey = join(SEGMENTS, utf8(log), 0, uint(U64, input.bigUint(U64) + LONG_BIAS));
+  checkProven(value && space === 'log' && key === toHex(segmentKey), 'the proof belongs to another key');
+  const index = input.uint(U64);
+  const salt = input.raw(SALT_SIZE);
+  const isBinary = input.flag();
+  const bytes = input.bytes(U16);
+
+  const row = new ByteReader(value);
+  const first = Number(row.bigUint(U64) - LONG_BIAS);
+  const size = row.uint(U32) - INT_BIAS;
+  const sender = row.hash();
+  const time = instantText(Number(row.bigUint(U64) - LONG_BIAS));
+  const transaction = row.hash();
+  await checkIncluded(input, [salt, Number(isBinary), bytes], { index: index - first, size, root: row.hash() });
+  const content = isBinary ? { bytes: toHex(bytes) } : { text: fromUtf8(bytes) };
+  return { log, index: String(index), content, sender, time, transaction };
+}
+
+/**
  * Reads the claims of a proof, and checks each against the roots of a block.
  * @param {ByteReader} input
  * @param {Header} block known to be final
@@ -339,7 +402,7 @@ async function checkValueClaim(input, block) {
  */
 export async function checkClaims(input, block, attested) {
   /** @type {Claims} */
-  const claims = { transactions: [], receipts: [], values: [], links: [] };
+  const claims = { transactions: [], receipts: [], values: [], entries: [], links: [] };
   const count = input.uint(U16, MAX_CLAIMS);
   for (let index = 0; index < count; index++) {
     const kind = input.uint(U8);
@@ -347,6 +410,8 @@ export async function checkClaims(input, block, attested) {
       claims.transactions.push(await checkTransactionClaim(input, block));
     } else if (kind === ClaimKind.RECEIPT) {
       claims.receipts.push(await checkReceiptClaim(input, block));
+    } else if (kind === ClaimKind.ENTRY) {
+      claims.entries.push(await checkEntryClaim(input, block));
     } else if (kind === ClaimKind.LINK) {
       const link = { height: input.uint(U64), hash: input.hash() };
       await checkIncluded(input, link.hash, { index: link.height, size: attested.height, root: attested.historyRoot });

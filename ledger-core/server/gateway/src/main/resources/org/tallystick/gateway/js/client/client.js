@@ -566,4 +566,18 @@ export class Client {
     const valueIn = (/** @type {Schema} */ schema) => proof.value && rowValue(schema, tableName, proof.value);
     return { ...proof, value: valueIn(await this.#schemaThatFits(contract, valueIn)) };
   }
+
+  /**
+   * Verifies an entry of an append-only log. The proof discloses no other entry.
+   * @param {string} log
+   * @param {number | string} index
+   * @returns {Promise<Proof & {entry: import('./claims.js').LogEntry}>}
+   * @throws {LedgerError} NOT_FOUND, which is not proven; or as `verifyProof` does
+   */
+  async proveEntry(log, index) {
+    const proof = await this.#prove(`entries/${index}`, { log });
+    const entry = proof.entries.find((claimed) => claimed.log === log && claimed.index === String(index));
+    checkProven(entry, 'the proof belongs to another entry');
+    return { ...proof, entry };
+  }
 }

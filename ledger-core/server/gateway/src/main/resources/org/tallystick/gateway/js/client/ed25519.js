@@ -2,7 +2,7 @@
 // rejects. Verification follows the ledger's rule in docs/reference/crypto.md. Signing performs the same steps for
 // every secret, but BigInt is not constant-time, so keys.js uses it only as a last resort. The curve arithmetic is
 // exported for the secret ballot group.
-import { fromHex, join, toHex } from './bytes.js';
+import { digest, fromHex, join, toHex } from './bytes.js';
 
 /** @import { ByteParts } from './bytes.js' */
 
@@ -136,13 +136,8 @@ export function decodePoint(bytes) {
 }
 
 /** @param {ByteParts} parts */
-async function sha512(...parts) {
-  return new Uint8Array(await crypto.subtle.digest('SHA-512', join(parts)));
-}
-
-/** @param {ByteParts} parts */
 async function hashToScalar(...parts) {
-  return toNumber(await sha512(parts)) % GROUP_ORDER;
+  return toNumber(await digest('SHA-512', parts)) % GROUP_ORDER;
 }
 
 /**
@@ -150,9 +145,9 @@ async function hashToScalar(...parts) {
  * @param {Uint8Array} seed
  */
 async function expand(seed) {
-  const digest = await sha512(seed);
-  const scalar = (toNumber(digest.subarray(0, SIZE)) & ((1n << 254n) - 8n)) | (1n << 254n);
-  return { scalar, prefix: digest.subarray(SIZE), publicKey: encodePoint(multiply(scalar, BASE)) };
+  const hash = await digest('SHA-512', seed);
+  const scalar = (toNumber(hash.subarray(0, SIZE)) & ((1n << 254n) - 8n)) | (1n << 254n);
+  return { scalar, prefix: hash.subarray(SIZE), publicKey: encodePoint(multiply(scalar, BASE)) };
 }
 
 /**

@@ -262,7 +262,8 @@ export async function verifyProof(genesis, file, trust = {}) {
   }
   const isHalfOver = trusted.trust && witnesses.now >= trusted.trust.since + trusted.trust.periodMs / 2;
   if ((isHalfOver || trust.requireContinuity) && isSameCheckpoint(trust.checkpoint, checkpoint)) {
-    renew?.(proof.checkpoint); // not earlier, as renewal drops the epochs that attest older proof files
+    // Not earlier, as renewal drops the epochs that attest older proof files.
+    renew?.(proof.checkpoint);
   }
   return proof;
 }

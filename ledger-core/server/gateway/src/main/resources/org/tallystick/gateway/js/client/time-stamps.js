@@ -1,8 +1,9 @@
 // Verifies an RFC 3161 time stamp against the certificates of the trusted authorities.
+import { digest } from './bytes.js';
 import { Tag, contentOf, isSameBytes, numberOf, objectIdOf, partsOf, partsOfField, readDer, timeOf } from './der.js';
 import { check, safeText } from './errors.js';
 import { Extension, KeyUsage, allowsUsage, extensionOf, findPath, readCertificate, readExtension } from './x509.js';
-import { digest, hashNameOf, isSignedBy } from './x509-signatures.js';
+import { hashNameOf, isSignedBy } from './x509-signatures.js';
 
 /** @import { DerValue } from './der.js' */
 /** @import { X509Certificate } from './x509.js' */

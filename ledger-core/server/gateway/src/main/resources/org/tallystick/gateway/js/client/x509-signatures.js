@@ -58,14 +58,6 @@ export function hashNameOf(algorithm) {
 }
 
 /**
- * @param {string} hashName
- * @param {Uint8Array} bytes
- */
-export async function digest(hashName, bytes) {
-  return new Uint8Array(await crypto.subtle.digest(hashName, join(bytes)));
-}
-
-/**
  * Web Crypto expects r and s concatenated, each padded to the coordinate size.
  * @param {Uint8Array} signature in DER
  * @param {number} size

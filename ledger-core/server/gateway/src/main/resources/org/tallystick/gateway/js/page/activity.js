@@ -47,7 +47,8 @@ export async function updateBlocks(known, head, readPage) {
     const page = await readPage({ before, limit: unseen > 0 ? Math.min(unseen, PAGE_SIZE) : PAGE_SIZE });
     const linked = linkedPrefix(page, blocks.at(-1)?.parent ?? head.hash);
     if (linked.length === 0) {
-      break; // the node has pruned these blocks, or its chain has changed
+      // The node has pruned these blocks, or its chain has changed.
+      break;
     }
     blocks = [...blocks, ...linked, ...knownFrom(linked[linked.length - 1].parent)];
   }
@@ -77,16 +78,19 @@ function fillsChart(blocks) {
  *   null for an interval without data; `firstHeight` is that of the oldest block that is counted
  */
 export function transactionsPerPeriod(chain) {
-  const blocks = chain.filter(({ height }) => height !== '0'); // the genesis can be much older than the first use
+  // The genesis can be much older than the first use.
+  const blocks = chain.filter(({ height }) => height !== '0');
   const times = blocks.map(({ time }) => Date.parse(time));
   const [newest, oldest] = [times[0], times[times.length - 1]];
   const shortest = (newest - oldest) / (MAX_COLUMNS - 1);
   const step = STEPS.find((length) => length >= shortest) ?? Math.ceil(shortest / DAY) * DAY;
-  const offset = step < HOUR ? 0 : new Date(newest).getTimezoneOffset() * MINUTE; // days start at local midnight
+  // Days start at local midnight.
+  const offset = step < HOUR ? 0 : new Date(newest).getTimezoneOffset() * MINUTE;
   const periodOf = (/** @type {number} */ time) => Math.floor((time - offset) / step);
 
   const end = chain[chain.length - 1];
-  const hasOlderBlocks = Number(end.height) > 1; // some of them may be in the same interval
+  // Some of them may be in the same interval.
+  const hasOlderBlocks = Number(end.height) > 1;
   const firstKnown = periodOf(Date.parse(end.time)) + (hasOlderBlocks ? 1 : 0);
   const firstWithBlocks = Math.max(firstKnown, periodOf(oldest));
   const first = step === SECOND ? Math.min(firstWithBlocks, periodOf(newest) - MIN_COLUMNS + 1) : firstWithBlocks;

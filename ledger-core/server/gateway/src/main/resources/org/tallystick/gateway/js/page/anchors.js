@@ -63,9 +63,16 @@ export function anchorOffer(proof) {
   }
   const result = output();
   const fetchAnchor = async () => {
-    const { anchor, file } = await addAnchor(session.client, proof.file);
-    const save = () => download(`block-${proof.height}.proof`, file);
-    return [anchor && anchorNote(anchor), el('p', el('button', { onclick: save }, t('anchor.download')))];
+    const anchored = await addAnchor(session.client, proof.file);
+    return [anchored.anchor && anchorNote(anchored.anchor), el('p', saveButton(anchored, t('anchor.download')))];
   };
   return [el('p', actionButton(t(proof.anchor ? 'anchor.renew' : 'anchor.add'), result, fetchAnchor, false)), result];
+}
+
+/**
+ * A button that downloads a proof's file.
+ * @param {Proof} proof
+ */
+export function saveButton(proof, text = t('proof.download')) {
+  return el('button', { onclick: () => download(`block-${proof.height}.proof`, proof.file) }, text);
 }

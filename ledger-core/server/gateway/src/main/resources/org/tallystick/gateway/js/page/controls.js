@@ -309,7 +309,7 @@ function recordControl(schema, record, fields, name) {
  * @param {string} name
  * @returns {Control}
  */
-function fileField(name) {
+export function fileField(name) {
   const field = el('input', { type: 'file', required: true });
   return { node: el('label', name, field), read: () => field.files?.[0] };
 }

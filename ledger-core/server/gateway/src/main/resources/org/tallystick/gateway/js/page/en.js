@@ -176,6 +176,7 @@ export const EN = {
   'proof.checkFile': 'Check the file',
   'proof.fileTransaction': 'It has the transaction {id}.',
   'proof.fileNoOutcome': 'It has the transaction {id}. This file does NOT show whether that succeeded.',
+  'proof.fileEntry': 'It has entry {index} of the log {log}, from {sender} at {time}: {content}',
   'proof.fileValues': 'Values of the state in this file: {count}. The command check-proof reads them.',
   'anchor.add': 'Fetch the external anchor',
   'anchor.renew': 'Fetch the anchor again, with its renewals',

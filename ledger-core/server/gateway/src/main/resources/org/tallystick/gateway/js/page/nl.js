@@ -183,6 +183,7 @@ export const NL = {
   'proof.checkFile': 'Controleer het bestand',
   'proof.fileTransaction': 'Het bevat de transactie {id}.',
   'proof.fileNoOutcome': 'Het bevat de transactie {id}. Dit bestand toont NIET of die is gelukt.',
+  'proof.fileEntry': 'Het bevat regel {index} van het logboek {log}, van {sender} op {time}: {content}',
   'proof.fileValues': 'Waarden in dit bestand: {count}. De opdracht check-proof leest ze.',
   'anchor.add': 'Vraag naar getuigen van buiten',
   'anchor.renew': 'Haal het anker opnieuw op, met zijn vernieuwingen',

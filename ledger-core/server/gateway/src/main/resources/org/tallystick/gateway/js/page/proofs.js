@@ -1,8 +1,8 @@
 // Lets the user verify a proof in the browser, and shows what it proves.
 import { LedgerError } from '../../tallystick.js';
 import { stepEvent } from '../client/orders.js';
-import { actionButton, download, output, recoverySentence } from './actions.js';
-import { anchorNote, anchorOffer } from './anchors.js';
+import { actionButton, output, recoverySentence } from './actions.js';
+import { anchorNote, anchorOffer, saveButton } from './anchors.js';
 import { card, el, link, note, quotedNames } from './elements.js';
 import { number, time } from './formats.js';
 import { session } from './session.js';
@@ -53,7 +53,7 @@ export function provenNote(proof, ...claim) {
     proof.recoveries.map(recoverySentence),
     claim,
     trustSentence(),
-    el('button', { onclick: () => download(`block-${proof.height}.proof`, proof.file) }, t('proof.download')),
+    saveButton(proof),
   );
   return el('div', proven, proof.anchor && anchorNote(proof.anchor), anchorOffer(proof));
 }

@@ -27,8 +27,8 @@ import { phrase, t } from './texts.js';
  */
 
 /** @param {string[]} findings of the check, which speaks English */
-export function findingsList(findings) {
-  return lines(findings.map((finding) => el('span', { lang: 'en' }, finding)));
+export function findingsNote(findings, heading = t('release.refused')) {
+  return note('bad', el('strong', heading), lines(findings.map((finding) => el('span', { lang: 'en' }, finding))));
 }
 
 /**
@@ -39,9 +39,7 @@ export function findingsList(findings) {
 export function reviewOf({ code, size, difference, problems }) {
   return [
     facts([t('release.hash'), el('code', code)], [t('release.size'), size == null ? null : byteSize(size)]),
-    problems.length > 0
-      ? note('bad', el('strong', t('release.refused')), findingsList(problems))
-      : el('p', t('release.checked')),
+    problems.length > 0 ? findingsNote(problems) : el('p', t('release.checked')),
     difference.length > 0 && [el('h3', t('release.difference')), lines(difference)],
   ];
 }

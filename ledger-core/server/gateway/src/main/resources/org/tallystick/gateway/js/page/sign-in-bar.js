@@ -76,14 +76,16 @@ export function sharedSignInBar(otherPage) {
     if (signIn?.account !== first?.account || hasSignedInAgain) {
       location.reload();
     } else if (signIn && shown !== phaseOf(signIn) + signIn.endsAt) {
-      shown = phaseOf(signIn) + signIn.endsAt; // a screen reader announces each change
+      // A screen reader announces each change.
+      shown = phaseOf(signIn) + signIn.endsAt;
       fill(row, personRow(signIn, otherPage));
       fill(notice, renewalNotice(signIn));
     }
   };
   update();
   onSignInChange(update);
-  addEventListener('pageshow', update); // the back button can restore a previous user's page
+  // The back button can restore a previous user's page.
+  addEventListener('pageshow', update);
   setInterval(update, CHECK_MILLIS);
   return el('div', row, notice);
 }

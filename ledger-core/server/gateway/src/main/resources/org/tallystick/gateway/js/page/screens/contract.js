@@ -61,8 +61,10 @@ function outdatedNote({ contract, version }) {
  * @returns {Promise<Screen>}
  */
 export async function contractScreen(_parameters, contract) {
-  const schema = await session.client.schema(contract); // the forms sign calls, so the schema must be trusted
-  const shown = shownSchema(contract) ?? schema; // also includes events from earlier versions
+  // The forms sign calls, so the schema must be trusted.
+  const schema = await session.client.schema(contract);
+  // Also includes events from earlier versions.
+  const shown = shownSchema(contract) ?? schema;
   const tables = schema.tables.map(({ name }) => tableLinks(schema, name));
   const lists = [
     card(t('contract.tables'), lines(tables)),

@@ -1,6 +1,7 @@
 // Shows, generates or imports the key stored in this browser.
 import { Key } from '../../../tallystick.js';
 import { actionButton, download, output, secondaryButton } from '../actions.js';
+import { fileField } from '../controls.js';
 import { card, el, facts, link } from '../elements.js';
 import { OWN_KEY, reconnect, session } from '../session.js';
 import { sharedSignIn } from '../common-sign-in.js';
@@ -52,15 +53,14 @@ function newKeyCard(result) {
 
 /** @param {HTMLElement} result */
 function keyFileCard(result) {
-  const file = el('input', { type: 'file', required: true });
+  const file = fileField(t('key.file'));
   const account = el('input', { pattern: '[0-9a-f]{64}' });
   const useButton = secondaryButton(t('key.use'), result, async () => {
-    const [chosen] = file.files ?? [];
-    await useKey(await chosen.text(), account.value);
+    await useKey(await file.read().text(), account.value);
   });
   const form = el(
     'form',
-    el('label', t('key.file'), file),
+    file.node,
     el('label', t('common.account'), el('small', t('key.otherAccount')), account),
     useButton,
   );

@@ -1,8 +1,10 @@
 // Verifies a saved proof file, and checks that this ledger still extends its anchor. The file is not uploaded.
-import { LedgerError, compareHistory, verifyProof } from '../../../tallystick.js';
-import { actionButton, download, output, secondaryButton } from '../actions.js';
+import { LedgerError, compareHistory, safeText, verifyProof } from '../../../tallystick.js';
+import { actionButton, output, secondaryButton } from '../actions.js';
+import { saveButton } from '../anchors.js';
+import { fileField } from '../controls.js';
 import { card, el, note } from '../elements.js';
-import { number } from '../formats.js';
+import { number, time } from '../formats.js';
 import { provenNote } from '../proofs.js';
 import { session } from '../session.js';
 import { phrase, t } from '../texts.js';
@@ -18,12 +20,7 @@ async function comparison(anchor) {
     if (isExtended) {
       return note('good', phrase('history.extended', values));
     }
-    const save = () => download(`block-${proof.height}.proof`, proof.file);
-    return note(
-      'bad',
-      el('p', phrase('history.differs', values)),
-      el('button', { onclick: save }, t('proof.download')),
-    );
+    return note('bad', el('p', phrase('history.differs', values)), saveButton(proof));
   } catch (error) {
     if (/** @type {LedgerError} */ (error).reason === 'NOT_FINAL_YET') {
       return note('bad', phrase('history.shorter', values));
@@ -45,12 +42,16 @@ function comparisonOffer(anchor) {
 }
 
 /** @param {Proof} proof */
-function contents({ transactions, receipts, values }) {
+function contents({ transactions, receipts, values, entries }) {
   const lines = transactions.map(({ id }) => {
     const transaction = { id: el('code', id) };
     const hasOutcome = receipts.some((receipt) => receipt.id === id);
     return hasOutcome ? phrase('proof.fileTransaction', transaction) : phrase('proof.fileNoOutcome', transaction);
   });
+  for (const { content, ...entry } of entries) {
+    const shown = el('code', safeText(JSON.stringify(content)));
+    lines.push(phrase('proof.fileEntry', { ...entry, time: time(entry.time), content: shown }));
+  }
   if (values.length > 0) {
     lines.push(phrase('proof.fileValues', { count: number(values.length) }));
   }
@@ -70,9 +71,9 @@ async function checkFile(file) {
 
 /** @returns {Promise<Screen>} */
 export async function proofFileScreen() {
-  const file = el('input', { type: 'file', required: true });
+  const file = fileField(t('proof.file'));
   const result = output();
-  const checkButton = actionButton(t('proof.checkFile'), result, () => checkFile([...(file.files ?? [])][0]));
-  const form = el('form', el('label', t('proof.file'), file), checkButton);
+  const checkButton = actionButton(t('proof.checkFile'), result, () => checkFile(file.read()));
+  const form = el('form', file.node, checkButton);
   return { title: t('proof.fileTitle'), content: card(null, el('p', t('proof.fileHint')), form, result) };
 }

@@ -3,7 +3,7 @@ import { actionButton, output } from '../actions.js';
 import { card, el, fill, link, note } from '../elements.js';
 import { byteSize } from '../formats.js';
 import { proposeAll } from '../forms.js';
-import { findingsList, jarFields, reviewOf } from '../releases.js';
+import { findingsNote, jarFields, reviewOf } from '../releases.js';
 import { isGovernor, session } from '../session.js';
 import { phrase, t } from '../texts.js';
 
@@ -67,7 +67,7 @@ function packagedJar({ contracts, problems, partBytes }) {
   const changed = contracts.filter(({ review }) => !isActive(review));
   const isFit = problems.length === 0 && changed.every(({ review }) => review.problems.length === 0);
   return [
-    problems.length > 0 && note('bad', el('strong', t('release.refused')), findingsList(problems)),
+    problems.length > 0 && findingsNote(problems),
     contracts.map(({ review }) =>
       card(
         phrase('release.heading', { name: review.name, version: review.version }),
@@ -110,11 +110,11 @@ export async function releaseScreen() {
  */
 function comparison({ contracts: [own], problems }, hash) {
   if (!own) {
-    return note('bad', el('strong', t('release.notCompared')), findingsList(problems));
+    return findingsNote(problems, t('release.notCompared'));
   }
   return own.review.code === hash
     ? note('good', el('strong', t('release.same')))
-    : note('bad', el('strong', t('release.different')), findingsList(own.differences ?? []));
+    : findingsNote(own.differences ?? [], t('release.different'));
 }
 
 /**

@@ -1,4 +1,5 @@
 // Lists table rows or events of one type, with filtering, sorting and pagination.
+import { queryString } from '../../client/connection.js';
 import { isCollection } from '../../client/values.js';
 import { tableOf } from '../../client/records.js';
 import { live, output, secondaryButton } from '../actions.js';
@@ -38,16 +39,11 @@ const NEWEST_FIRST = '-';
 /**
  * The path of this screen's first page, with some parameters changed.
  * @param {Listing} listing
- * @param {AddressParameters} changes an empty one removes the parameter
+ * @param {AddressParameters} changes undefined removes the parameter
  */
 function pathWith({ schema, name, parameters }, changes) {
-  const query = new URLSearchParams();
-  for (const [parameter, value] of Object.entries({ where: parameters.where, order: parameters.order, ...changes })) {
-    if (value) {
-      query.set(parameter, value);
-    }
-  }
-  return `contracts/${schema.contract}/${name}?${query}`;
+  const { where, order } = parameters;
+  return `contracts/${schema.contract}/${name}${queryString({ where, order, ...changes })}`;
 }
 
 /**
@@ -73,7 +69,8 @@ function filterForm(listing) {
   const comparison = choice(t('rows.comparison'), comparisonOptions, condition?.comparison);
   const value = dependentControl(field, (path) => {
     const { type } = comparable.find((column) => column.path === path) ?? comparable[0];
-    return control(listing.schema, { ...type, published: false }, t('common.value')); // a filter publishes nothing
+    // A filter publishes nothing.
+    return control(listing.schema, { ...type, published: false }, t('common.value'));
   });
   const filterButton = secondaryButton(t('rows.filter'), listing.result, async () => {
     location.hash = `#/${pathWith(listing, { where: `${field.read()}:${comparison.read()}:${value.read()}` })}`;
@@ -88,8 +85,9 @@ function conditionSentence(listing) {
     return null;
   }
   const { column, comparison, value } = condition;
-  const shown = show(listing.schema, column.type, value === 'false' ? false : value); // the string would be truthy
-  const showAll = link(pathWith(listing, { where: '' }), t('rows.showAll'));
+  // The string would be truthy.
+  const shown = show(listing.schema, column.type, value === 'false' ? false : value);
+  const showAll = link(pathWith(listing, { where: undefined }), t('rows.showAll'));
   return el('p', `${column.name} ${t(`rows.${comparison}`)} `, shown, '. ', showAll);
 }
 
@@ -112,7 +110,8 @@ function sortingLink(listing, { path, name }) {
 function proofButton({ schema: { contract }, name, result }, key) {
   return secondaryButton(t('rows.check'), result, async () => {
     const proof = await session.client.proveRow(contract, name, key);
-    const schema = await session.client.schema(contract); // the schema returned with the rows is unverified
+    // The schema returned with the rows is unverified.
+    const schema = await session.client.schema(contract);
     const stateTable = tableOf(schema, name);
     const row = facts(
       [t('common.id'), show(schema, stateTable.key, key)],
@@ -161,7 +160,8 @@ async function currentPage(listing) {
  * @returns {Promise<Screen>}
  */
 export async function rowsScreen(parameters, contract, name) {
-  const trusted = await session.client.schema(contract); // fails for an unknown contract
+  // Fails for an unknown contract.
+  const trusted = await session.client.schema(contract);
   const schema = shownSchema(contract) ?? trusted;
   const listing = { schema, name, columns: columnsOf(schema, name), parameters, result: output() };
   const page = await live(() => currentPage(listing));

@@ -6,6 +6,7 @@ import { trustAnchor } from '../../client/genesis.js';
 import { instantText } from '../../client/values.js';
 import { pemOf, readPem } from '../../client/x509.js';
 import { actionButton, idField, output, secondaryButton } from '../actions.js';
+import { fileField } from '../controls.js';
 import { card, el, facts, lines, quotedNames } from '../elements.js';
 import { number, time } from '../formats.js';
 import {
@@ -86,12 +87,11 @@ async function basisCard() {
 
 /** Also prompts for the id: a file supplied along with a forged proof must not be sufficient. */
 function newCheckpointCard() {
-  const file = el('input', { type: 'file', required: true });
+  const file = fileField(t('trust.checkpointFile'));
   const id = idField();
   const result = output();
   const useButton = actionButton(t('trust.useCheckpoint'), result, async () => {
-    const [chosen] = file.files ?? [];
-    const bytes = new Uint8Array(await chosen.arrayBuffer());
+    const bytes = new Uint8Array(await file.read().arrayBuffer());
     const checkpoint = await readOwnCheckpoint(bytes);
     if (checkpoint.id !== id.value.trim().toLowerCase()) {
       throw new LedgerError('BAD_CHECKPOINT', 'the file has another id');
@@ -99,12 +99,7 @@ function newCheckpointCard() {
     storeCheckpoint(bytes);
     reconnect();
   });
-  const form = el(
-    'form',
-    el('label', t('trust.checkpointFile'), file),
-    el('label', t('trust.checkpointId'), id),
-    useButton,
-  );
+  const form = el('form', file.node, el('label', t('trust.checkpointId'), id), useButton);
   return card(t('trust.newCheckpoint'), el('p', t('trust.askCheckpoint')), form, result);
 }
 
@@ -139,17 +134,17 @@ async function authoritiesCard() {
       el('code', await sha256(encoded)),
     ]),
   );
-  const file = el('input', { type: 'file', required: true });
+  const file = fileField(t('trust.authorityFile'));
   const result = output();
   const trustButton = actionButton(t('trust.useAuthority'), result, async () => {
-    trustAuthorities(await certificatesIn([...(file.files ?? [])][0]));
+    trustAuthorities(await certificatesIn(file.read()));
     reconnect();
   });
   return card(
     t('trust.authorities'),
     el('p', t('trust.askAuthority')),
     trusted.length > 0 && [lines(trusted), forgetButton(t('trust.forgetAuthorities'), forgetAuthorities)],
-    el('form', el('label', t('trust.authorityFile'), file), trustButton),
+    el('form', file.node, trustButton),
     result,
   );
 }
