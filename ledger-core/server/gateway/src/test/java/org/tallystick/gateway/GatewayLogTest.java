@@ -3,33 +3,32 @@ package org.tallystick.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
-import org.tallystick.crypto.PrivateKey;
 import java.io.IOException;
 import java.io.StringReader;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Properties;
-import org.tallystick.api.AppendOnlyLog;
-import org.tallystick.codec.GenesisCodec;
-import org.tallystick.model.Genesis;
-import org.tallystick.contract.store.LogEntry;
-import org.tallystick.gateway.internal.response.ResponseJson;
-import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.AppendOnlyLog;
+import org.tallystick.codec.GenesisCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.store.Content;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.LogContract;
+import org.tallystick.contract.store.LogEntry;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.fixtures.Town;
+import org.tallystick.gateway.internal.response.ResponseJson;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Genesis;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.LogEntryProof;
 import org.tallystick.proof.Proof;
@@ -156,8 +155,10 @@ class GatewayLogTest extends GatewayFixture {
         lines.add("# A genesis, and for three entries of one log the result of the query Get and a proof file.");
         lines.add("genesis = " + GenesisCodec.encode(ledger.genesis()).toHex());
         for (int index : List.of(0, 1, 3)) {
-            lines.add("entry." + index + " = " + ResponseJson.text(log.get(index).join().orElseThrow()));
-            lines.add("proof." + index + " = " + log.prove(index).join().toBytes().toHex());
+            lines.add("entry." + index + " = "
+                    + ResponseJson.text(log.get(index).join().orElseThrow()));
+            lines.add(
+                    "proof." + index + " = " + log.prove(index).join().toBytes().toHex());
         }
         Files.writeString(VECTORS, String.join("\n", lines) + "\n");
     }
