@@ -19,6 +19,7 @@ test('a proof gives the entry that Java reads, as text or as bytes', async () =>
 
 test("no byte of an entry's name, place, salt, content or path can be changed", async () => {
   const content = FILE.subarray(0, -HASH_SIZE);
+  await verifyProof(genesis, withChecksum(content));
   for (let at = content.lastIndexOf(ENTRY.log); at < content.length; at++) {
     const forged = Buffer.from(content);
     forged[at] ^= 1;

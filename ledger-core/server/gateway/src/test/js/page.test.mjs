@@ -122,9 +122,10 @@ test('a table has a column for each simple field of its key and its value, and a
   );
 });
 
-test('the entries of a log have a column for their text', () => {
-  const paths = columnsOf(builtInSchema('log-1.json'), 'entries').map(({ path }) => path);
-  assert.deepEqual(paths.slice(0, 4), ['key.log', 'key.index', 'value.content.text', 'value.content.bytes']);
+test("a store has a column for its text, and a log one for a segment's contents", () => {
+  const pathsIn = (/** @type {string} */ file) => columnsOf(builtInSchema(file), 'entries').map(({ path }) => path);
+  assert.deepEqual(pathsIn('kv-1.json').slice(2, 4), ['value.content.text', 'value.content.bytes']);
+  assert.deepEqual(pathsIn('log-1.json').slice(0, 3), ['key.log', 'key.index', 'value.contents']);
 });
 
 test('a revert with a code is shown with its message', (context) => {

@@ -54,7 +54,11 @@ class LogTablesTest {
     }
 
     private void checkQuery(int position, DataSource source, UnaryOperator<String> asShown) throws Exception {
-        String query = QUERY.matcher(Files.readString(GUIDE)).results().toList().get(position).group(1);
+        String query = QUERY.matcher(Files.readString(GUIDE))
+                .results()
+                .toList()
+                .get(position)
+                .group(1);
         List<LogContract.NewEntry> batch = IntStream.rangeClosed(1, LogContract.MAX_BATCH_SIZE)
                 .mapToObj(index -> new LogContract.NewEntry(Content.of(textOf(index)), Optional.empty()))
                 .toList();

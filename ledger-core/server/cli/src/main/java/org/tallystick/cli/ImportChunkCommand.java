@@ -80,7 +80,10 @@ abstract class ImportChunkCommand<W extends Call<?>, R> extends NamedStoreComman
             failure = Exit.UNKNOWN.because(Exit.of(e).getMessage());
             unknown = lines.size() - processed;
         }
-        Reply reply = Reply.ok("").with("processed", processed).with("unknown", unknown).with("refused", refused);
+        Reply reply = Reply.ok("")
+                .with("processed", processed)
+                .with("unknown", unknown)
+                .with("refused", refused);
         return failure == null ? reply : reply.with("exit", failure.exit.name()).with("detail", failure.getMessage());
     }
 
@@ -121,7 +124,8 @@ abstract class ImportChunkCommand<W extends Call<?>, R> extends NamedStoreComman
         int maxSize = maxBatchSize();
         while (processed < lines.size()) {
             List<List<W>> groups = groupRemaining(maxSize, maxBytes);
-            List<CallOutcome<R>> outcomes = account.<R>callInOrderForOutcomes(chain(groups)).join();
+            List<CallOutcome<R>> outcomes =
+                    account.<R>callInOrderForOutcomes(chain(groups)).join();
             for (int i = 0; i < outcomes.size(); i++) {
                 Optional<Outcome> outcome = outcomes.get(i).submitted() instanceof SubmitResult.Final done
                         ? Optional.of(done.receipt().outcome())
@@ -129,9 +133,11 @@ abstract class ImportChunkCommand<W extends Call<?>, R> extends NamedStoreComman
                 int size = groups.get(i).size();
                 if (outcome.filter(Outcome.Succeeded.class::isInstance).isPresent()) {
                     record(outcomes.get(i).resultOrThrow(), size);
-                } else if (size > 1 && outcome.filter(ImportChunkCommand::isOutOfResources).isPresent()) {
+                } else if (size > 1
+                        && outcome.filter(ImportChunkCommand::isOutOfResources).isPresent()) {
                     maxSize = size / 2;
-                } else if (i == 0 || outcome.filter(ImportChunkCommand::isOutOfOrder).isEmpty()) {
+                } else if (i == 0
+                        || outcome.filter(ImportChunkCommand::isOutOfOrder).isEmpty()) {
                     fail(node, outcomes.get(i).submitted());
                     return;
                 }

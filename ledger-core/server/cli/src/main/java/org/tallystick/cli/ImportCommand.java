@@ -110,7 +110,8 @@ abstract class ImportCommand implements Local {
             refused.add(line.text());
         }
         if (reply.containsKey("exit")) {
-            throw Exit.valueOf(reply.get("exit").text()).because(reply.get("detail").text());
+            throw Exit.valueOf(reply.get("exit").text())
+                    .because(reply.get("detail").text());
         }
     }
 

@@ -52,7 +52,9 @@ final class LineReader implements AutoCloseable {
         IOException problem = new IOException("the input was not read to its end");
         try (input) {
             long count = split(input, skip);
-            problem = count < skip ? new IOException("--skip is " + skip + ", but the input has " + count + " lines") : null;
+            problem = count < skip
+                    ? new IOException("--skip is " + skip + ", but the input has " + count + " lines")
+                    : null;
         } catch (IOException e) {
             problem = e;
         } catch (InterruptedException e) {
@@ -101,7 +103,8 @@ final class LineReader implements AutoCloseable {
     }
 
     /** Waits while the chunk is full. Returns false if the reader is closed. */
-    private synchronized boolean add(ByteArrayOutputStream line, long endOfLine) throws IOException, InterruptedException {
+    private synchronized boolean add(ByteArrayOutputStream line, long endOfLine)
+            throws IOException, InterruptedException {
         while (!isClosed && (lines == MAX_CHUNK_LINES || text.size() >= FULL_CHUNK_BYTES)) {
             wait();
         }

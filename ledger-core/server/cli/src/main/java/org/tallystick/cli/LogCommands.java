@@ -2,7 +2,6 @@ package org.tallystick.cli;
 
 import static org.tallystick.internal.codec.JsonText.object;
 
-import org.tallystick.model.Bytes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +19,7 @@ import org.tallystick.contract.store.StoreRecords;
 import org.tallystick.contract.store.WriteAccess;
 import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -241,7 +241,9 @@ public final class TallystickCli {
 
     /** Returns standard error if it is a terminal, and otherwise a writer that discards its output. */
     PrintWriter terminal() {
-        return console.filter(ProcessConsole::isErrorOnTerminal).isPresent() ? err : new PrintWriter(Writer.nullWriter());
+        return console.filter(ProcessConsole::isErrorOnTerminal).isPresent()
+                ? err
+                : new PrintWriter(Writer.nullWriter());
     }
 
     /** Runs a command line, and returns its exit code. */

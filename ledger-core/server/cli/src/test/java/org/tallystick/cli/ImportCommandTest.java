@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.concurrent.CompletableFuture;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -17,6 +16,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -48,7 +48,14 @@ class ImportCommandTest extends Terminal {
 
     private void open(Parameters parameters) throws Exception {
         settings = new NodeSettings(
-                "", Map.of(Setting.DIRECTORY, directory.resolve("a").toString(), Setting.LISTEN, "127.0.0.1:0", Setting.PROJECTION, "false"));
+                "",
+                Map.of(
+                        Setting.DIRECTORY,
+                        directory.resolve("a").toString(),
+                        Setting.LISTEN,
+                        "127.0.0.1:0",
+                        Setting.PROJECTION,
+                        "false"));
         GenesisFile.save(
                 settings.path(Setting.GENESIS),
                 Genesis.builder("towns", BftEngine.NAME, Instant.parse("2026-01-01T00:00:00Z"))
@@ -71,7 +78,8 @@ class ImportCommandTest extends Terminal {
     }
 
     private static List<String> numbered(int count, String format) {
-        return new ArrayList<>(IntStream.rangeClosed(1, count).mapToObj(format::formatted).toList());
+        return new ArrayList<>(
+                IntStream.rangeClosed(1, count).mapToObj(format::formatted).toList());
     }
 
     private void save(List<String> lines) throws IOException {
@@ -82,7 +90,9 @@ class ImportCommandTest extends Terminal {
         List<String> texts = new ArrayList<>();
         LogContract.Page page;
         do {
-            page = ledger.log("audit").read(texts.size(), StoreRecords.MAX_PAGE_SIZE).join();
+            page = ledger.log("audit")
+                    .read(texts.size(), StoreRecords.MAX_PAGE_SIZE)
+                    .join();
             page.entries().forEach(entry -> texts.add(entry.text()));
         } while (page.next().isPresent());
         return texts;
@@ -133,7 +143,10 @@ class ImportCommandTest extends Terminal {
 
     @Test
     void batchesFitTheLedgersLimitsAndNoneFollowsOneThatHasFailed() throws Exception {
-        open(Parameters.DEFAULT.toBuilder().maxTransactionBytes(8_000).maxResourceLimit(900).build());
+        open(Parameters.DEFAULT.toBuilder()
+                .maxTransactionBytes(8_000)
+                .maxResourceLimit(900)
+                .build());
         List<String> lines = numbered(900, "%d");
         lines.set(600, "x".repeat(7_000)); // exceeds the resource limit even alone
         save(lines);
@@ -163,7 +176,8 @@ class ImportCommandTest extends Terminal {
 
         assertThat(failed.exit()).isEqualTo(Exit.REJECTED);
         assertThat(failed.err()).contains("line 150: NotTheKeyOwner", "Wrote 149 lines");
-        assertThat(ledger.keyValueStore("prices").list("", 500).join().entries()).hasSize(150);
+        assertThat(ledger.keyValueStore("prices").list("", 500).join().entries())
+                .hasSize(150);
 
         ok("a", "kv transfer-key prices k150 " + settings.client(ledger).id());
         assertThat(type("a", "kv import prices lines" + remedyIn(failed.err())).err())
@@ -182,8 +196,10 @@ class ImportCommandTest extends Terminal {
                 return Optional.empty();
             }
         };
-        byte[] lines = String.join("", numbered(3, "{\"key\": \"k%d\", \"text\": \"\"}\n")).getBytes(StandardCharsets.UTF_8);
-        CommandLine.populateCommand(overtaken, "prices", "11", Base64.getEncoder().encodeToString(lines));
+        byte[] lines = String.join("", numbered(3, "{\"key\": \"k%d\", \"text\": \"\"}\n"))
+                .getBytes(StandardCharsets.UTF_8);
+        CommandLine.populateCommand(
+                overtaken, "prices", "11", Base64.getEncoder().encodeToString(lines));
 
         assertThat(overtaken.execute(new RunningNode(ledger, settings)).json())
                 .containsEntry("processed", 3)
@@ -196,7 +212,8 @@ class ImportCommandTest extends Terminal {
         open(Parameters.DEFAULT);
         save(List.of("one", "two"));
         control.close();
-        assertThat(type("a", "log import audit lines").err()).endsWith("and none after that. To resume, repeat the command with --skip 0");
+        assertThat(type("a", "log import audit lines").err())
+                .endsWith("and none after that. To resume, repeat the command with --skip 0");
 
         try (var dying = ControlSocket.listen(settings)) {
             var unused = CompletableFuture.runAsync(() -> {
@@ -209,7 +226,8 @@ class ImportCommandTest extends Terminal {
             Typed failed = type("a", "log import audit lines --skip 1");
 
             assertThat(failed.exit()).isEqualTo(Exit.UNKNOWN);
-            assertThat(failed.err()).contains("Wrote 0 lines. Lines 2 to 2 may be written too", "tallystick log read audit");
+            assertThat(failed.err())
+                    .contains("Wrote 0 lines. Lines 2 to 2 may be written too", "tallystick log read audit");
         }
         control = new ControlServer(settings);
         control.start(ledger);
@@ -222,7 +240,15 @@ class ImportCommandTest extends Terminal {
         open(Parameters.DEFAULT);
         Process process = start(
                 "import",
-                java(System.getProperty("java.class.path"), TallystickCli.class, "-d", "a", "log", "import", "audit", "-")
+                java(
+                                System.getProperty("java.class.path"),
+                                TallystickCli.class,
+                                "-d",
+                                "a",
+                                "log",
+                                "import",
+                                "audit",
+                                "-")
                         .redirectError(directory.resolve("error").toFile()));
         OutputStream pipe = process.getOutputStream();
 

@@ -162,7 +162,8 @@ class LogAndKeyValueCommandsTest extends Terminal {
         ok("a", "kv prove config fee/a absent.proof");
 
         assertThat(ok("a", "check-proof entry.proof --genesis a/genesis.json"))
-                .containsPattern("The log audit has entry 4, appended by account " + clerk + " at 2\\S+Z in transaction")
+                .containsPattern(
+                        "The log audit has entry 4, appended by account " + clerk + " at 2\\S+Z in transaction")
                 .contains("\n    text: \"live\"\n", ProofVerdict.PROVEN.line);
         ok("a", "log prove audit 2 bytes.proof");
         assertThat(ok("a", "check-proof bytes.proof --genesis a/genesis.json --json"))

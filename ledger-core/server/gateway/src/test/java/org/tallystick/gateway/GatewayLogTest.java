@@ -3,32 +3,32 @@ package org.tallystick.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
-import org.tallystick.crypto.PrivateKey;
 import java.io.IOException;
 import java.io.StringReader;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Properties;
-import org.tallystick.api.AppendOnlyLog;
-import org.tallystick.codec.GenesisCodec;
-import org.tallystick.model.Genesis;
-import org.tallystick.contract.store.LogEntry;
-import org.tallystick.gateway.internal.response.ResponseJson;
-import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.AppendOnlyLog;
+import org.tallystick.codec.GenesisCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.store.Content;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.LogContract;
+import org.tallystick.contract.store.LogEntry;
+import org.tallystick.crypto.PrivateKey;
 import org.tallystick.fixtures.Town;
+import org.tallystick.gateway.internal.response.ResponseJson;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Genesis;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.LogEntryProof;
 import org.tallystick.proof.Proof;
@@ -52,15 +52,19 @@ class GatewayLogTest extends GatewayFixture {
 
     /** Has the gateway encode a call, and signs and submits it. Returns the receipt. */
     private JsonNode transact(String path, Map<String, Object> call) {
-        JsonNode draft = json(post("/v1/contracts/" + path, Map.of("sender", Town.id(MUNICIPALITY).toString(), "call", call)));
+        JsonNode draft = json(post(
+                "/v1/contracts/" + path, Map.of("sender", Town.id(MUNICIPALITY).toString(), "call", call)));
         Bytes message = Bytes.fromHex(draft.get("message").asString());
-        String signature = MUNICIPALITY.publicKey() + ":" + MUNICIPALITY.sign(message.toArray()).toHex();
+        String signature = MUNICIPALITY.publicKey() + ":"
+                + MUNICIPALITY.sign(message.toArray()).toHex();
         return json(post("/v1/transactions", Map.of("body", draft.get("body"), "signatures", List.of(signature))))
                 .get("receipt");
     }
 
     private JsonNode appendAll(List<String> texts) {
-        List<?> entries = texts.stream().map(text -> Map.of("content", Map.of("text", text))).toList();
+        List<?> entries = texts.stream()
+                .map(text -> Map.of("content", Map.of("text", text)))
+                .toList();
         return transact("log/calls/AppendAll", Map.of("log", LOG, "entries", entries, "nonce", "ab".repeat(16)));
     }
 
@@ -96,7 +100,8 @@ class GatewayLogTest extends GatewayFixture {
                 "kv/calls/WriteAll", Map.of("store", "s", "writes", writes, "nonce", "04".repeat(16), "after", nonce));
 
         assertThat(first.at("/result/results"))
-                .extracting(result -> result.get("_type").asString() + " " + result.get("version").asString())
+                .extracting(result -> result.get("_type").asString() + " "
+                        + result.get("version").asString())
                 .containsExactly("Written 1", "OtherVersion 1", "Written 2", "Written 3");
         assertThat(stray.at("/revert/name").asString()).isEqualTo("OutOfOrder");
         assertThat(next.at("/result/results")).hasSize(writes.size());
@@ -105,7 +110,10 @@ class GatewayLogTest extends GatewayFixture {
     @Test
     void theProofOfAnEntryDisclosesNoNeighbour() throws Exception {
         appendAll(List.of("earlier"));
-        assertThat(appendAll(List.of("left", "wanted", "right")).at("/result/first").asString()).isEqualTo("1");
+        assertThat(appendAll(List.of("left", "wanted", "right"))
+                        .at("/result/first")
+                        .asString())
+                .isEqualTo("1");
 
         Bytes file = download("/v1/proofs/entries/2?since=0&link=1&log=" + LOG);
 
@@ -117,7 +125,8 @@ class GatewayLogTest extends GatewayFixture {
         assertThat(outcome(get("/v1/proofs/entries/4?log=" + LOG))).isEqualTo("404 NOT_FOUND");
         assertThat(outcome(get("/v1/proofs/entries/0?log=other"))).isEqualTo("404 NOT_FOUND");
         assertThat(List.of("0", "0?log=a*b", "-1?log=a", "x?log=a"))
-                .allSatisfy(wrong -> assertThat(outcome(get("/v1/proofs/entries/" + wrong))).isEqualTo("400 MALFORMED"));
+                .allSatisfy(wrong ->
+                        assertThat(outcome(get("/v1/proofs/entries/" + wrong))).isEqualTo("400 MALFORMED"));
     }
 
     @Test
@@ -146,8 +155,10 @@ class GatewayLogTest extends GatewayFixture {
         lines.add("# A genesis, and for three entries of one log the result of the query Get and a proof file.");
         lines.add("genesis = " + GenesisCodec.encode(ledger.genesis()).toHex());
         for (int index : List.of(0, 1, 3)) {
-            lines.add("entry." + index + " = " + ResponseJson.text(log.get(index).join().orElseThrow()));
-            lines.add("proof." + index + " = " + log.prove(index).join().toBytes().toHex());
+            lines.add("entry." + index + " = "
+                    + ResponseJson.text(log.get(index).join().orElseThrow()));
+            lines.add(
+                    "proof." + index + " = " + log.prove(index).join().toBytes().toHex());
         }
         Files.writeString(VECTORS, String.join("\n", lines) + "\n");
     }
@@ -158,7 +169,10 @@ class GatewayLogTest extends GatewayFixture {
                 .mapToObj(number -> number + Town.NASTY)
                 .toList();
         String largest = "x".repeat(Content.MAX_BYTES);
-        ledger.log(LOG).as(ledger.account(MUNICIPALITY)).append(Bytes.fromHex("00ff")).join();
+        ledger.log(LOG)
+                .as(ledger.account(MUNICIPALITY))
+                .append(Bytes.fromHex("00ff"))
+                .join();
         appendAll(full);
         String last = appendAll(List.of(largest)).get("height").asString();
 
@@ -166,8 +180,11 @@ class GatewayLogTest extends GatewayFixture {
 
         assertThat(messages.get(0).get("contents").toString()).isEqualTo("[{\"bytes\":\"00ff\"}]");
         assertThat(messages.get(1).at("/value/index").asString()).isEqualTo("1");
-        assertThat(messages.get(1).get("contents")).extracting(content -> content.get("text").asString()).isEqualTo(full);
-        assertThat(messages(APPENDED + last).get(0).at("/contents/0/text").asString()).isEqualTo(largest);
+        assertThat(messages.get(1).get("contents"))
+                .extracting(content -> content.get("text").asString())
+                .isEqualTo(full);
+        assertThat(messages(APPENDED + last).get(0).at("/contents/0/text").asString())
+                .isEqualTo(largest);
     }
 
     @Test
@@ -176,7 +193,8 @@ class GatewayLogTest extends GatewayFixture {
         String proof = "/v1/proofs/entries/0?log=" + LOG;
 
         signInAsReaderOf("contracts/log/Appended", Town.key(40));
-        assertThat(messages(APPENDED + 1).get(0).at("/contents/0/text").asString()).isEqualTo("first");
+        assertThat(messages(APPENDED + 1).get(0).at("/contents/0/text").asString())
+                .isEqualTo("first");
         assertThat(outcome(get(proof))).isEqualTo("403 MissingRole");
 
         signInAsReaderOf("contracts/kv", Town.key(41));

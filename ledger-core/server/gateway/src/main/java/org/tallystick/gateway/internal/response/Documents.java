@@ -1,6 +1,5 @@
 package org.tallystick.gateway.internal.response;
 
-import org.tallystick.contract.store.Content;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +14,7 @@ import org.tallystick.api.Preview;
 import org.tallystick.contract.Deposit;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contract.registry.Versions;
+import org.tallystick.contract.store.Content;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Bytes;

@@ -1,14 +1,12 @@
 package org.tallystick.gateway.internal.routes;
 
-import org.tallystick.contract.store.LogContract;
-import org.tallystick.proof.Proof;
-import org.tallystick.proof.LogEntryProof;
 import java.util.List;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.StateKeys;
+import org.tallystick.contract.store.LogContract;
 import org.tallystick.gateway.internal.access.ReaderAuthorizer;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.request.RequestParameters;
@@ -17,6 +15,8 @@ import org.tallystick.gateway.internal.response.ProblemType;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
+import org.tallystick.proof.LogEntryProof;
+import org.tallystick.proof.Proof;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.decoder.SchemaDecoder;
 
@@ -123,8 +123,8 @@ public final class ProofRoutes {
         long index = parameters.number("index", 0, Long.MAX_VALUE).orElseThrow();
         LogContract.EntryPath path = ledger.state()
                 .queryBlocking(new LogContract.PathTo(log, index))
-                .orElseThrow(
-                        () -> new HttpProblem(ProblemType.NOT_FOUND, "there is no entry " + index + " in the log " + log));
+                .orElseThrow(() ->
+                        new HttpProblem(ProblemType.NOT_FOUND, "there is no entry " + index + " in the log " + log));
         Proof ofSegment = create(ProofRequest.value(LogContract.ID, LogEntryProof.stateKey(log, path)), parameters);
         return LogEntryProof.assemble(log, index, path, ofSegment).toBytes();
     }

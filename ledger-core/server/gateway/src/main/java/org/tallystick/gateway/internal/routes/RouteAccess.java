@@ -1,7 +1,7 @@
 package org.tallystick.gateway.internal.routes;
 
-import org.tallystick.contract.store.LogContract;
 import java.util.Optional;
+import org.tallystick.contract.store.LogContract;
 import org.tallystick.gateway.internal.access.AccessScope;
 import org.tallystick.gateway.internal.request.RequestParameters;
 

@@ -73,7 +73,7 @@ const SALT_SIZE = 16;
 const SEGMENTS = 2;
 
 /** What the encoding of a contract record adds to a `long` and to an `int`. */
-const LONG_BIAS = 2n ** 63n;
+const LONG_BIAS = 1n << 63n;
 const INT_BIAS = 2 ** 31;
 
 /** The 32-bit FNV-1a constants. */
@@ -383,6 +383,7 @@ async function checkEntryClaim(input, block) {
   const bytes = input.bytes(U16);
 
   const row = new ByteReader(value);
+  row.expect('segment', [utf8('Segment'), 0]);
   const first = Number(row.bigUint(U64) - LONG_BIAS);
   const size = row.uint(U32) - INT_BIAS;
   const sender = row.hash();

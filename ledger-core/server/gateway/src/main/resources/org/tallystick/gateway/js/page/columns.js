@@ -68,7 +68,8 @@ export function columnsOf(schema, name) {
     : { path: 'time', type: { type: 'instant' }, name: t('common.time') };
   const second = { path: 'value', type: table?.value ?? { type: name }, name: t('common.value') };
   const columns = [...flatten(schema, first), ...flatten(schema, second)];
-  const paths = new Set(columns.map(({ path }) => path)); // variants share fields of the same name
+  // Variants share fields of the same name.
+  const paths = new Set(columns.map(({ path }) => path));
   const all = [...paths].map((path) => merge(columns.filter((column) => column.path === path)));
   return all.map((column) => {
     const isAmbiguous = column.within && all.some((other) => other !== column && other.name === column.name);
