@@ -43,7 +43,8 @@ final class ProofCases {
         Hash last = TransactionCodec.id(sample.transactions().get(1).body());
         sample.append("audit", Content.of("one"), Content.of("twee én"), Content.of(Bytes.fromHex("00ff")));
         Stream<Bytes> ofEntries = Stream.of(1, 2)
-                .map(index -> sample.await(ledger -> ledger.log("audit").prove(index)).toBytes());
+                .map(index ->
+                        sample.await(ledger -> ledger.log("audit").prove(index)).toBytes());
         Stream<Bytes> ofRequests = Stream.of(
                         ProofRequest.block(1).linking(0, 2),
                         ProofRequest.transaction(last),
@@ -109,7 +110,8 @@ final class ProofCases {
             } else if (claim instanceof Claim.Logged logged) {
                 assertThat(logged.entry())
                         .isPresent()
-                        .isEqualTo(sample.await(ledger -> ledger.log(logged.log()).get(logged.index())));
+                        .isEqualTo(
+                                sample.await(ledger -> ledger.log(logged.log()).get(logged.index())));
             } else if (claim instanceof Claim.Continues continues) {
                 assertThat(continues.root())
                         .isEqualTo(

@@ -1,10 +1,5 @@
 package org.tallystick.gateway.internal.routes;
 
-import org.tallystick.contract.Event;
-import org.tallystick.contract.store.Content;
-import org.tallystick.contract.store.LogContract;
-import org.tallystick.contract.store.LogEntry;
-import org.tallystick.gateway.internal.response.HttpProblem;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,8 +8,12 @@ import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerState;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Event;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.contract.store.Content;
+import org.tallystick.contract.store.LogContract;
+import org.tallystick.contract.store.LogEntry;
 import org.tallystick.gateway.internal.response.Documents.BlockLine;
 import org.tallystick.gateway.internal.response.Documents.FeeDocument;
 import org.tallystick.gateway.internal.response.Documents.NamedRecord;
@@ -23,6 +22,7 @@ import org.tallystick.gateway.internal.response.Documents.ReceiptDocument;
 import org.tallystick.gateway.internal.response.Documents.RowDocument;
 import org.tallystick.gateway.internal.response.Documents.Standing;
 import org.tallystick.gateway.internal.response.Documents.TransactionDocument;
+import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.BlockHeader;
@@ -215,7 +215,7 @@ final class DocumentMapper {
                 /* transaction= */ Optional.empty(),
                 /* time= */ Optional.empty(),
                 /* sender= */ Optional.empty(),
- /* contents= */ Optional.empty()));
+                /* contents= */ Optional.empty()));
     }
 
     /** An event as a row; its value is its bytes if no schema describes it. */

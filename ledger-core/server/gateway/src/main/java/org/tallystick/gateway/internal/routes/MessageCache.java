@@ -202,7 +202,8 @@ final class MessageCache {
             for (ContractEvent event : receipt.events()) {
                 RowDocument row =
                         documents.eventRow(event, block.height(), receipt.transactionId(), block.timestamp(), sender);
-                RowDocument whole = documents.contentsOf(event).map(row::withContents).orElse(row);
+                RowDocument whole =
+                        documents.contentsOf(event).map(row::withContents).orElse(row);
                 messages.add(Optional.of(StreamMessage.of(whole)));
             }
         }
