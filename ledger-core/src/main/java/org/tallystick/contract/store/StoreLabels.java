@@ -96,6 +96,8 @@ final class StoreLabels {
             kind = soort
             listKeys = sleutels opsommen
             prefix = voorvoegsel
+            otherOwner = andere eigenaar
+            otherVersion = andere versie
             put = schrijven
             results = resultaten
             setKeyOwner = sleutel overdragen
@@ -105,6 +107,7 @@ final class StoreLabels {
             versions = laatste versies
             writeAll = meerdere schrijven
             writes = wijzigingen
+            written = geschreven
             """;
 
     private StoreLabels() {}

@@ -290,7 +290,7 @@ final class ProjectionWorker {
                     break;
                 }
                 // After close, one more round saves the next start from reading the entire state.
-                isLastRound = isBehind && isSound && mayBatch(sql) ? awaitBatch() : pause(POLL_MS);
+                isLastRound = (isBehind && isSound && mayBatch(sql)) ? awaitBatch() : pause(POLL_MS);
             }
         }
         return SliceEnd.CLOSED;

@@ -93,6 +93,7 @@ class EngineFloodTest {
                 new SlowEngine(),
                 solo.contracts(),
                 solo.verifier(),
+                solo.signatures(),
                 solo.limits(),
                 solo.syncLimits(),
                 solo.runtime(),
