@@ -100,6 +100,17 @@ final class RemoteProofs {
                         checked.verified().orElseThrow(() -> new LedgerException("no proof: " + checked.result())));
     }
 
+    /** Whether a verified proof has this receipt. Fails if no gateway gives a valid proof. */
+    CompletableFuture<Boolean> isProven(Receipt receipt) {
+        Hash id = receipt.transactionId();
+        return fetch(
+                        "proofs",
+                        trusted -> encode(ProofRequest.receipt(id).continuing(trusted)),
+                        (proof, minHeight) -> receiptIn(proof, id).isPresent())
+                .thenApply(checked -> checked.result() instanceof ProofResult.Created created
+                        && receiptIn(created.proof(), id).orElseThrow().equals(receipt));
+    }
+
     /** A valid proof of something else, or of an older state than the client has seen, is no answer. */
     private static boolean shows(Proof proof, Subject subject, long minHeight) {
         long height = proof.subject().height();

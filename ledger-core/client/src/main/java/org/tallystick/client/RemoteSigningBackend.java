@@ -12,6 +12,7 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.ContractCodecs;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerClosedException;
+import org.tallystick.api.ProofRequest;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;
@@ -29,6 +30,7 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
+import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.support.internal.Throwables;
@@ -248,6 +250,13 @@ final class RemoteSigningBackend implements SigningBackend {
     @Override
     public CompletableFuture<Boolean> isSuperseded(Transaction body, SubmitResult.Dropped dropped) {
         return CompletableFuture.completedFuture(true);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> isAuthentic(Receipt receipt) {
+        return trustsRejections()
+                ? CompletableFuture.completedFuture(true)
+                : session.forApplication(() -> proofs.isProven(receipt)).exceptionally(failure -> false);
     }
 
     @Override

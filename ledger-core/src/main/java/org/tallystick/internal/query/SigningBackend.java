@@ -11,6 +11,7 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
+import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 
@@ -53,6 +54,11 @@ public interface SigningBackend {
 
     /** Whether a rejection from {@link #submit} means that no node has the transaction. Only then may it be signed again. */
     boolean trustsRejections();
+
+    /** Whether a receipt from {@link #submit} is certainly the ledger's. Only then may a call be signed again because of it. */
+    default CompletableFuture<Boolean> isAuthentic(Receipt receipt) {
+        return CompletableFuture.completedFuture(trustsRejections());
+    }
 
     /** Whether no later submission can succeed. */
     boolean hasFailed();

@@ -136,7 +136,20 @@ final class WriteRound {
         } else if (outcome instanceof SubmitResult.Rejected && !client.backend().trustsRejections()) {
             complete(position, outcome);
             return CompletableFuture.completedFuture(abandonAfter(position));
-        } else if (isTooLarge(position, outcome)) {
+        } else if (outcome instanceof SubmitResult.Final done && causesResend(position, outcome)) {
+            return client.backend()
+                    .isAuthentic(done.receipt())
+                    .thenCompose(isAuthentic -> isAuthentic ? onFailure(position, outcome) : awaitUnknownFrom(position));
+        }
+        return onFailure(position, outcome);
+    }
+
+    private boolean causesResend(int position, SubmitResult failure) {
+        return position + 1 < batches.size() || isTooLarge(position, failure) || isOutOfOrder(position, failure);
+    }
+
+    private CompletableFuture<Result> onFailure(int position, SubmitResult outcome) {
+        if (isTooLarge(position, outcome)) {
             return CompletableFuture.completedFuture(resendFrom(position, Status.TOO_LARGE));
         } else if (isOutOfOrder(position, outcome)) {
             return CompletableFuture.completedFuture(resendFrom(position, Status.FAILED));
