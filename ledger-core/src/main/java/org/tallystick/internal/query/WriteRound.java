@@ -181,7 +181,7 @@ final class WriteRound {
         for (int later = position + 1; later < batches.size(); later++) {
             complete(later, unknown(later));
         }
-        return new Result(Status.FAILED, List.of());
+        return new Result(position + 1 < batches.size() ? Status.UNKNOWN : Status.FAILED, List.of());
     }
 
     private SubmitResult unknown(int position) {

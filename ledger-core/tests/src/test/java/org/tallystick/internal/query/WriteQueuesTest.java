@@ -348,6 +348,24 @@ class WriteQueuesTest {
     }
 
     @Test
+    void aBatchThatAnUntrustedGatewayWithholdsIsNotOvertaken() throws Exception {
+        backend.trustsRejections = false;
+        startRound(4, LARGE);
+        append(5, 0);
+        Submitted withheld = inFlight.get(0);
+        Submitted successor = inFlight.get(1);
+
+        reject(Rejection.Reason.QUOTA_EXCEEDED);
+        inFlight.remove(successor);
+        assertThat(inFlight).noneMatch(next -> next.body().lane() == withheld.body().lane());
+        executeAll();
+        harness.call(alice, withheld.call());
+        harness.call(alice, successor.call());
+
+        assertThat(logged()).isSorted();
+    }
+
+    @Test
     void theWaitingWritesAreBounded() {
         Append largest = new Append("l", "x".repeat(Content.MAX_BYTES));
         List<String> outcomes = outcomes(Collections.nCopies(600, largest).stream()
