@@ -155,34 +155,36 @@ final class WriteQueues {
             QueuedWrite first = queue.waiting.peekFirst();
             if (first == null) {
                 queues.remove(key);
-            } else if (!canJoin(first, first, key, maxBytes)) {
+            } else if (!canJoin(first, first, key, maxBytes, now)) {
                 groups.add(List.of(queue.removeFirst()));
             } else {
                 // With fees, a batch's resource limit comes from a dry run, which needs the state after its
                 // predecessors.
                 int maxGroups = queue.hasFailed || first.client.fees().isPresent() ? 1 : MAX_BATCHES_PER_ROUND;
-                while (groups.size() < maxGroups && canJoin(first, queue.waiting.peekFirst(), key, maxBytes)) {
-                    groups.add(takeGroup(queue, first, key, maxBytes));
+                while (groups.size() < maxGroups && canJoin(first, queue.waiting.peekFirst(), key, maxBytes, now)) {
+                    groups.add(takeGroup(queue, first, key, maxBytes, now));
                 }
             }
         }
         return groups;
     }
 
-    private static List<QueuedWrite> takeGroup(Queue queue, QueuedWrite first, Key key, int maxBytes) {
+    private static List<QueuedWrite> takeGroup(Queue queue, QueuedWrite first, Key key, int maxBytes, long now) {
         int maxSize = Math.min(queue.maxBatchSize, StoreBatch.maxSize(first.call));
         List<QueuedWrite> group = new ArrayList<>();
         int freeBytes = maxBytes;
-        while (group.size() < maxSize && canJoin(first, queue.waiting.peekFirst(), key, freeBytes)) {
+        while (group.size() < maxSize && canJoin(first, queue.waiting.peekFirst(), key, freeBytes, now)) {
             freeBytes -= queue.waiting.getFirst().bytes;
             group.add(queue.removeFirst());
         }
         return group;
     }
 
-    private static boolean canJoin(QueuedWrite first, QueuedWrite next, Key key, int freeBytes) {
+    /** A round expires with its first write, so another joins only if it keeps half of its remaining validity. */
+    private static boolean canJoin(QueuedWrite first, QueuedWrite next, Key key, int freeBytes, long now) {
         return next != null
                 && next.bytes <= freeBytes
+                && next.validUntil - now <= 2 * (first.validUntil - now)
                 && StoreBatch.nameIn(next.call).filter(key.name()::equals).isPresent()
                 && first.client.signsLike(next.client);
     }

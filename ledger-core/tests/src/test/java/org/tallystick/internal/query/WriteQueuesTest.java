@@ -348,6 +348,22 @@ class WriteQueuesTest {
     }
 
     @Test
+    void aNewWriteDoesNotExpireWithAnOldOne() {
+        append(0, 0);
+        CompletableFuture<Long> old = append(1, 0);
+        run(Duration.ofMillis(59_900));
+        CompletableFuture<Long> recent = append(2, 0);
+        executeNext();
+
+        run(Duration.ofMillis(200));
+        assertThat(inFlight.get(0).body().validUntil()).isLessThan(backend.now());
+        reject(Rejection.Reason.EXPIRED);
+        executeAll();
+
+        assertThat(outcomes(List.of(old, recent))).containsExactly("EXPIRED", "1");
+    }
+
+    @Test
     void aBatchThatAnUntrustedGatewayWithholdsIsNotOvertaken() throws Exception {
         backend.trustsRejections = false;
         startRound(4, LARGE);
