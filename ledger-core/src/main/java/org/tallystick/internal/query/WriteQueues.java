@@ -28,6 +28,9 @@ final class WriteQueues {
     /** The memory for the waiting writes of one queue. */
     static final long MAX_WAITING_BYTES = 32 << 20;
 
+    /** The memory for the waiting writes of all queues. */
+    private static final long MAX_TOTAL_BYTES = 4 * MAX_WAITING_BYTES;
+
     /** The estimated memory of a waiting write besides its encoding. */
     private static final int BYTES_PER_WRITE = 300;
 
@@ -41,7 +44,7 @@ final class WriteQueues {
     record Key(AccountId account, ContractId contract, String name) {}
 
     /** A queue exists while it has a round in flight. Guarded by the enclosing object. */
-    private static final class Queue {
+    private final class Queue {
         final Deque<QueuedWrite> waiting = new ArrayDeque<>();
         long bytes;
         int maxBatchSize = Short.MAX_VALUE; // halved if a batch is too large, and then raised by one for each round
@@ -49,23 +52,29 @@ final class WriteQueues {
 
         void addLast(QueuedWrite write) {
             waiting.addLast(write);
-            bytes += BYTES_PER_WRITE + write.bytes;
+            addBytes(BYTES_PER_WRITE + write.bytes);
         }
 
         void addFirst(QueuedWrite write) {
             waiting.addFirst(write);
-            bytes += BYTES_PER_WRITE + write.bytes;
+            addBytes(BYTES_PER_WRITE + write.bytes);
         }
 
         QueuedWrite removeFirst() {
-            bytes -= BYTES_PER_WRITE + waiting.getFirst().bytes;
+            addBytes(-BYTES_PER_WRITE - waiting.getFirst().bytes);
             return waiting.removeFirst();
+        }
+
+        private void addBytes(int change) {
+            bytes += change;
+            totalBytes += change;
         }
     }
 
     private final SigningBackend backend;
     private final RetryDelays retryDelays;
     private final Map<Key, Queue> queues = new HashMap<>(); // guarded by this
+    private long totalBytes; // guarded by this
 
     WriteQueues(SigningBackend backend, RetryDelays retryDelays) {
         this.backend = backend;
@@ -84,7 +93,7 @@ final class WriteQueues {
         synchronized (this) {
             wasIdle = !queues.containsKey(key);
             Queue queue = queues.computeIfAbsent(key, unused -> new Queue());
-            if (queue.bytes >= MAX_WAITING_BYTES) {
+            if (queue.bytes >= MAX_WAITING_BYTES || (!wasIdle && totalBytes >= MAX_TOTAL_BYTES)) {
                 SubmitException full = rejected(
                         Rejection.Reason.SENDER_LIMIT,
                         queue.waiting.size() + " writes to " + key.name() + " are waiting; await some of them first");

@@ -382,6 +382,20 @@ class WriteQueuesTest {
     }
 
     @Test
+    void theWaitingWritesOfAllLogsAreBounded() {
+        String largest = "x".repeat(Content.MAX_BYTES);
+        long waitingBytes = 0;
+        for (int log = 0; log < 12; log++) {
+            for (int i = 0; i < 500; i++) {
+                Append append = new Append("l" + log, largest);
+                waitingBytes += client.enqueue(append.log(), append).isDone() ? 0 : Content.MAX_BYTES;
+            }
+        }
+
+        assertThat(waitingBytes).isLessThan(5 * WriteQueues.MAX_WAITING_BYTES);
+    }
+
+    @Test
     void theWaitingWritesAreBounded() {
         Append largest = new Append("l", "x".repeat(Content.MAX_BYTES));
         List<String> outcomes = outcomes(Collections.nCopies(600, largest).stream()
