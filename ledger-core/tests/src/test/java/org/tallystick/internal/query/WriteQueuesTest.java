@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.ContractCodecs;
@@ -393,6 +394,16 @@ class WriteQueuesTest {
         }
 
         assertThat(waitingBytes).isLessThan(5 * WriteQueues.MAX_WAITING_BYTES);
+    }
+
+    @Test
+    @Disabled("after repeats the nonce; it should be a hash of it")
+    void aBatchDoesNotDiscloseTheSaltsOfItsPredecessor() {
+        startRound(4, LARGE);
+
+        Bytes nonce = ((AppendAll) inFlight.get(0).call()).nonce();
+
+        assertThat(inFlight.get(1).body().call().toHex().contains(nonce.toHex())).isFalse();
     }
 
     @Test
