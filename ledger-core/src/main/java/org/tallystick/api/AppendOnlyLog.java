@@ -26,8 +26,8 @@ import org.tallystick.proof.LogEntryProof;
  *
  * <p>The writes of one account to one log take effect in the order of their calls, through whichever handles of one client they
  * are made. A lone write leaves at once; those that arrive meanwhile share transactions, each with its own result. A failed
- * write does not stop later ones, unless its outcome stays unknown: the writes that are waiting behind it then fail. Up to 32 MiB
- * of writes can wait, and further ones are rejected with {@code SENDER_LIMIT}.
+ * write does not stop later ones, unless its outcome stays unknown: the writes that are waiting behind it then fail. About 50,000
+ * small writes, or 32 MiB, can wait. Further ones are rejected with {@code SENDER_LIMIT} until none is waiting.
  */
 public final class AppendOnlyLog {
     private final LedgerClient ledger;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -80,7 +81,14 @@ class StoresGuideTest {
     }
 
     private static void manyEntriesAreAppended(AppendOnlyLog log, List<String> lines) {
-        List<CompletableFuture<Long>> appends = lines.stream().map(log::append).toList();
+        List<CompletableFuture<Long>> appends = new ArrayList<>();
+        for (String line : lines) {
+            appends.add(log.append(line));
+            if (appends.size() == 5_000) {
+                appends.forEach(CompletableFuture::join);
+                appends.clear();
+            }
+        }
         appends.forEach(CompletableFuture::join);
         assertThat(log.read(0, 9).join().entries()).extracting(LogEntry::text).isEqualTo(lines);
     }

@@ -12,7 +12,6 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.ContractCodecs;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerClosedException;
-import org.tallystick.api.ProofRequest;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;

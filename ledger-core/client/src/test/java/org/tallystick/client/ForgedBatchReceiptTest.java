@@ -43,7 +43,8 @@ class ForgedBatchReceiptTest extends RemoteFixture {
                 request.pass();
                 return;
             }
-            Hash id = TransactionCodec.id(TransactionCodec.decode(request.body()).body());
+            Hash id =
+                    TransactionCodec.id(TransactionCodec.decode(request.body()).body());
             Outcome lie = new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES);
             Receipt forged = new Receipt(id, 1, 0, lie, 1, List.of(), Bytes.wrap(new byte[Receipt.SALT_SIZE]));
             request.forge(out -> WireCodec.write(new SubmitResult.Final(forged), out));
@@ -67,8 +68,10 @@ class ForgedBatchReceiptTest extends RemoteFixture {
         RemoteLedger client = connect(first.uri());
         AppendOnlyLog log = client.log("l").as(client.account(FAMILY));
 
-        List<CompletableFuture<Long>> appends =
-                Stream.generate(() -> "x".repeat(40_000)).limit(4).map(log::append).toList();
+        List<CompletableFuture<Long>> appends = Stream.generate(() -> "x".repeat(40_000))
+                .limit(4)
+                .map(log::append)
+                .toList();
 
         assertThat(appends)
                 .allSatisfy(append -> assertThat(

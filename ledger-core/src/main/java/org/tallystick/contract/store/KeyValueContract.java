@@ -28,6 +28,7 @@ import org.tallystick.internal.text.TextBounds;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 import org.tallystick.model.Receipt;
@@ -111,7 +112,8 @@ public final class KeyValueContract extends RecordContract {
      *
      * @param writes 1 to {@link #MAX_BATCH_SIZE}, with at most {@link StoreRecords#MAX_BATCH_BYTES} of content in total
      * @param nonce {@link StoreRecords#NONCE_SIZE} new random bytes that identify the batch
-     * @param after if present, the call reverts unless this is the nonce of the sender's last successful batch for this store
+     * @param after if present, the call reverts unless this is the SHA-256 of the nonce of the sender's last successful batch
+     *     for this store
      */
     @Label(in = "en", value = "Set or delete several keys in the store {store}.")
     @Label(in = "nl", value = "Schrijf of verwijder meerdere sleutels in de opslag {store}.")
@@ -120,7 +122,7 @@ public final class KeyValueContract extends RecordContract {
             @MaxBytes(MAX_NAME) String store,
             List<Write> writes,
             @MaxBytes(NONCE_SIZE) Bytes nonce,
-            Optional<@MaxBytes(NONCE_SIZE) Bytes> after)
+            Optional<Hash> after)
             implements Call<WriteResults> {
         /** Checks the name and the sizes. */
         public WriteAll {
@@ -330,7 +332,7 @@ public final class KeyValueContract extends RecordContract {
     private final StateMap<Name, Long> versions = unorderedTable("versions", Name.class, Long.class);
     private final WriteAccessRules access =
             new WriteAccessRules(unorderedTable("stores", Name.class, WriteAccess.class));
-    private final BatchOrder batchOrder = new BatchOrder(unorderedTable("batches", Writer.class, Bytes.class));
+    private final BatchOrder batchOrder = new BatchOrder(unorderedTable("batches", Writer.class, Hash.class));
 
     /** Creates the contract. Instances are stateless. */
     public KeyValueContract() {

@@ -82,7 +82,8 @@ public final class LogContract extends RecordContract {
      * @param entries 1 to {@link #MAX_BATCH_SIZE}, with at most {@link StoreRecords#MAX_BATCH_BYTES} of content in total
      * @param nonce {@link StoreRecords#NONCE_SIZE} new random bytes. They salt the entries: whoever can guess them can use the
      *     proof of one entry to test guesses of the others
-     * @param after if present, the call reverts unless this is the nonce of the sender's last successful batch for this log
+     * @param after if present, the call reverts unless this is the SHA-256 of the nonce of the sender's last successful batch
+     *     for this log
      */
     @Label(in = "en", value = "Append several entries to the log {log}.")
     @Label(in = "nl", value = "Voeg meerdere regels toe aan het logboek {log}.")
@@ -91,7 +92,7 @@ public final class LogContract extends RecordContract {
             @MaxBytes(MAX_NAME) String log,
             List<NewEntry> entries,
             @MaxBytes(NONCE_SIZE) Bytes nonce,
-            Optional<@MaxBytes(NONCE_SIZE) Bytes> after)
+            Optional<Hash> after)
             implements Call<Indexes> {
         /** Checks the name and the sizes. */
         public AppendAll {
@@ -293,7 +294,7 @@ public final class LogContract extends RecordContract {
     private final StateMap<SegmentKey, Segment> segments = unorderedTable("segments", SegmentKey.class, Segment.class);
     private final StateMap<Name, Size> sizes = unorderedTable("sizes", Name.class, Size.class);
     private final WriteAccessRules access = new WriteAccessRules(unorderedTable("logs", Name.class, WriteAccess.class));
-    private final BatchOrder batchOrder = new BatchOrder(unorderedTable("batches", Writer.class, Bytes.class));
+    private final BatchOrder batchOrder = new BatchOrder(unorderedTable("batches", Writer.class, Hash.class));
 
     /** Creates the contract. Instances are stateless. */
     public LogContract() {

@@ -54,7 +54,7 @@ record StoreBatch(List<QueuedWrite> writes, Call<?> call, boolean isCombined) {
     }
 
     /** Combines writes that all have the same {@link #nameIn name}; see {@link AppendAll} for the other arguments. */
-    static StoreBatch combine(List<QueuedWrite> writes, Bytes nonce, Optional<Bytes> after) {
+    static StoreBatch combine(List<QueuedWrite> writes, Bytes nonce, Optional<Hash> after) {
         Call<?> first = writes.get(0).call;
         String name = nameIn(first).orElseThrow();
         Call<?> combined = first instanceof Append

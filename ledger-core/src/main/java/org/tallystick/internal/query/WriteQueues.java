@@ -12,9 +12,11 @@ import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.contract.store.StoreRecords;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
 import org.tallystick.support.internal.Throwables;
 
 /**
@@ -48,6 +50,7 @@ final class WriteQueues {
         final Deque<QueuedWrite> waiting = new ArrayDeque<>();
         long bytes;
         int maxBatchSize = Short.MAX_VALUE; // halved if a batch is too large, and then raised by one for each round
+        boolean hasOverflowed; // until it is empty, so that a burst of writes loses its end instead of random parts
         boolean hasFailed; // whether its last round has; the failure may last, so only one batch follows
 
         void addLast(QueuedWrite write) {
@@ -93,7 +96,9 @@ final class WriteQueues {
         synchronized (this) {
             wasIdle = !queues.containsKey(key);
             Queue queue = queues.computeIfAbsent(key, unused -> new Queue());
-            if (queue.bytes >= MAX_WAITING_BYTES || (!wasIdle && totalBytes >= MAX_TOTAL_BYTES)) {
+            queue.hasOverflowed = !queue.waiting.isEmpty()
+                    && (queue.hasOverflowed || queue.bytes >= MAX_WAITING_BYTES || totalBytes >= MAX_TOTAL_BYTES);
+            if (queue.hasOverflowed) {
                 SubmitException full = rejected(
                         Rejection.Reason.SENDER_LIMIT,
                         queue.waiting.size() + " writes to " + key.name() + " are waiting; await some of them first");
@@ -203,11 +208,11 @@ final class WriteQueues {
             return List.of(StoreBatch.alone(groups.get(0).get(0)));
         }
         List<StoreBatch> batches = new ArrayList<>();
-        Optional<Bytes> previous = Optional.empty();
+        Optional<Hash> previous = Optional.empty();
         for (List<QueuedWrite> group : groups) {
             Bytes nonce = retryDelays.runtime().secret(StoreRecords.NONCE_SIZE);
             batches.add(StoreBatch.combine(group, nonce, previous));
-            previous = Optional.of(nonce);
+            previous = Optional.of(Sha256.hash(nonce));
         }
         return batches;
     }

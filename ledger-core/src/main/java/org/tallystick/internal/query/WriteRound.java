@@ -139,7 +139,8 @@ final class WriteRound {
         } else if (outcome instanceof SubmitResult.Final done && causesResend(position, outcome)) {
             return client.backend()
                     .isAuthentic(done.receipt())
-                    .thenCompose(isAuthentic -> isAuthentic ? onFailure(position, outcome) : awaitUnknownFrom(position));
+                    .thenCompose(
+                            isAuthentic -> isAuthentic ? onFailure(position, outcome) : awaitUnknownFrom(position));
         }
         return onFailure(position, outcome);
     }

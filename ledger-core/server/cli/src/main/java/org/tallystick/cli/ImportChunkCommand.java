@@ -13,9 +13,11 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.store.StoreRecords;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -58,7 +60,7 @@ abstract class ImportChunkCommand<W extends Call<?>, R> extends NamedStoreComman
 
     abstract int maxBatchSize();
 
-    abstract Call<R> batchOf(List<W> writes, Bytes nonce, Optional<Bytes> after);
+    abstract Call<R> batchOf(List<W> writes, Bytes nonce, Optional<Hash> after);
 
     /** Returns why a write would be refused although its batch succeeds, in the current state. */
     Optional<Reason> predictRefusal(Ledger ledger, AccountId sender, W write) {
@@ -167,13 +169,13 @@ abstract class ImportChunkCommand<W extends Call<?>, R> extends NamedStoreComman
 
     private List<Call<R>> chain(List<List<W>> groups) {
         List<Call<R>> batches = new ArrayList<>();
-        Optional<Bytes> previous = Optional.empty();
+        Optional<Hash> previous = Optional.empty();
         for (List<W> group : groups) {
             byte[] random = new byte[StoreRecords.NONCE_SIZE];
             JdkProvider.random().nextBytes(random);
             Bytes nonce = Bytes.wrap(random);
             batches.add(batchOf(group, nonce, previous));
-            previous = Optional.of(nonce);
+            previous = Optional.of(Sha256.hash(nonce));
         }
         return batches;
     }

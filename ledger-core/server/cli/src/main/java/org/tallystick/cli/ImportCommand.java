@@ -130,7 +130,7 @@ abstract class ImportCommand implements Local {
 
     private Exit.CommandFailure withRemedy(Exit.CommandFailure failure) {
         String remedy = unknown == 0
-                ? ", and none after that. To resume, repeat the command with --skip " + lastLine
+                ? ", and none after that. Fix the cause, and repeat the command with --skip " + lastLine
                 : ". Lines " + (lastLine + 1) + " to " + (lastLine + unknown) + " may be written too, in order, until"
                         + " their transactions expire. Then find the last one that was with tallystick "
                         + checkCommand(name) + ", and repeat the command with its number as --skip";

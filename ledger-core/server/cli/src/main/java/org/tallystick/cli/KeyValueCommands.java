@@ -164,7 +164,7 @@ final class KeyValueCommands implements NamedStoreCommand.Family {
 
         @Override
         Call<KeyValueContract.WriteResults> batchOf(
-                List<KeyValueContract.Put> puts, Bytes nonce, Optional<Bytes> after) {
+                List<KeyValueContract.Put> puts, Bytes nonce, Optional<Hash> after) {
             List<KeyValueContract.Write> writes = puts.stream()
                     .map(put -> new KeyValueContract.Write(put.key(), Optional.of(put.content()), Optional.empty()))
                     .toList();

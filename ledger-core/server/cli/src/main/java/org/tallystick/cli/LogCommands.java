@@ -20,6 +20,7 @@ import org.tallystick.contract.store.WriteAccess;
 import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -127,7 +128,7 @@ final class LogCommands implements NamedStoreCommand.Family {
         }
 
         @Override
-        Call<LogContract.Indexes> batchOf(List<LogContract.Append> writes, Bytes nonce, Optional<Bytes> after) {
+        Call<LogContract.Indexes> batchOf(List<LogContract.Append> writes, Bytes nonce, Optional<Hash> after) {
             List<LogContract.NewEntry> entries = writes.stream()
                     .map(write -> new LogContract.NewEntry(write.content(), Optional.empty()))
                     .toList();

@@ -213,7 +213,7 @@ class ImportCommandTest extends Terminal {
         save(List.of("one", "two"));
         control.close();
         assertThat(type("a", "log import audit lines").err())
-                .endsWith("and none after that. To resume, repeat the command with --skip 0");
+                .endsWith("and none after that. Fix the cause, and repeat the command with --skip 0");
 
         try (var dying = ControlSocket.listen(settings)) {
             var unused = CompletableFuture.runAsync(() -> {

@@ -25,6 +25,7 @@ import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.LogContract;
 import org.tallystick.contract.store.LogEntry;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.internal.response.ResponseJson;
 import org.tallystick.model.Bytes;
@@ -95,9 +96,18 @@ class GatewayLogTest extends GatewayFixture {
         JsonNode first = transact("kv/calls/WriteAll", Map.of("store", "s", "writes", writes, "nonce", nonce));
         JsonNode stray = transact(
                 "kv/calls/WriteAll",
-                Map.of("store", "s", "writes", writes, "nonce", "02".repeat(16), "after", "03".repeat(16)));
+                Map.of("store", "s", "writes", writes, "nonce", "02".repeat(16), "after", "03".repeat(32)));
         JsonNode next = transact(
-                "kv/calls/WriteAll", Map.of("store", "s", "writes", writes, "nonce", "04".repeat(16), "after", nonce));
+                "kv/calls/WriteAll",
+                Map.of(
+                        "store",
+                        "s",
+                        "writes",
+                        writes,
+                        "nonce",
+                        "04".repeat(16),
+                        "after",
+                        Sha256.hash(Bytes.fromHex(nonce)).toHex()));
 
         assertThat(first.at("/result/results"))
                 .extracting(result -> result.get("_type").asString() + " "

@@ -45,6 +45,7 @@ import org.tallystick.contract.store.StoreRecords.NotAWriter;
 import org.tallystick.contract.store.StoreRecords.NotTheOwner;
 import org.tallystick.contract.store.StoreRecords.OutOfOrder;
 import org.tallystick.contract.store.StoreRecords.TooManyWriters;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.testkit.ContractTestHarness;
@@ -140,7 +141,7 @@ class StoreContractsTest {
     @Test
     void aBatchSucceedsOnlyDirectlyAfterTheOneThatItNames() throws ContractRevert {
         List<NewEntry> entries = List.of(entry("x", null));
-        AppendAll second = new AppendAll("l", entries, nonce(2), Optional.of(nonce(1)));
+        AppendAll second = new AppendAll("l", entries, nonce(2), Optional.of(Sha256.hash(nonce(1))));
         assertReverts(alice, second, new OutOfOrder("l"));
 
         harness.call(alice, new AppendAll("l", entries, nonce(1), Optional.empty()));
@@ -151,7 +152,7 @@ class StoreContractsTest {
         assertReverts(alice, second, new OutOfOrder("l"));
         assertReverts(
                 alice,
-                new WriteAll("s", List.of(write("k", "v", null)), nonce(3), Optional.of(nonce(2))),
+                new WriteAll("s", List.of(write("k", "v", null)), nonce(3), Optional.of(Sha256.hash(nonce(2)))),
                 new OutOfOrder("s"));
     }
 

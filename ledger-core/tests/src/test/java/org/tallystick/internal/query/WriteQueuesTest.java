@@ -12,7 +12,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.ContractCodecs;
@@ -374,7 +373,8 @@ class WriteQueuesTest {
 
         reject(Rejection.Reason.QUOTA_EXCEEDED);
         inFlight.remove(successor);
-        assertThat(inFlight).noneMatch(next -> next.body().lane() == withheld.body().lane());
+        assertThat(inFlight)
+                .noneMatch(next -> next.body().lane() == withheld.body().lane());
         executeAll();
         harness.call(alice, withheld.call());
         harness.call(alice, successor.call());
@@ -397,13 +397,13 @@ class WriteQueuesTest {
     }
 
     @Test
-    @Disabled("after repeats the nonce; it should be a hash of it")
     void aBatchDoesNotDiscloseTheSaltsOfItsPredecessor() {
         startRound(4, LARGE);
 
         Bytes nonce = ((AppendAll) inFlight.get(0).call()).nonce();
 
-        assertThat(inFlight.get(1).body().call().toHex().contains(nonce.toHex())).isFalse();
+        assertThat(inFlight.get(1).body().call().toHex().contains(nonce.toHex()))
+                .isFalse();
     }
 
     @Test
@@ -417,6 +417,16 @@ class WriteQueuesTest {
         assertThat((long) accepted * Content.MAX_BYTES)
                 .isBetween(WriteQueues.MAX_WAITING_BYTES - (1 << 20), WriteQueues.MAX_WAITING_BYTES + (1 << 20));
         assertThat(outcomes.subList(accepted, 600)).containsOnly("SENDER_LIMIT");
+
+        settle();
+        executeNext();
+        assertThat(outcomes(List.of(append(1, 0))))
+                .as("a write that would leave a hole")
+                .containsExactly("SENDER_LIMIT");
+        for (int i = 0; i < 600 && !inFlight.isEmpty(); i++) {
+            reject(Rejection.Reason.WRONG_SIGNERS);
+        }
+        assertThat(append(2, 0)).isNotDone();
     }
 
     @Test
