@@ -125,7 +125,7 @@ final class SubmissionBatcher {
                 });
     }
 
-    /** The executor may have several threads, so the end of a response can overtake the delivery of its parts. */
+    /** The executor may be multi-threaded, so the end of a response can overtake the delivery of its parts. */
     private static Optional<Part> take(AtomicReferenceArray<Part> awaited, int index) {
         return Optional.ofNullable(awaited.getAndSet(index, null));
     }
