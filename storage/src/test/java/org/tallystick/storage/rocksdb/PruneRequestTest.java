@@ -7,6 +7,7 @@ import static org.tallystick.storage.rocksdb.BulkyLedger.bytesIn;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -186,7 +187,7 @@ class PruneRequestTest {
                 new Class<?>[] {Projection.class},
                 (proxy, method, arguments) -> method.getName().equals("lag")
                         ? new Projection.Lag(blocks.get(), Duration.ZERO, problem, 0)
-                        : (method.getReturnType() == List.class ? List.of() : null));
+                        : (method.isDefault() ? InvocationHandler.invokeDefault(proxy, method, arguments) : null));
     }
 
     /** A copy of the files between two steps is what a killed process leaves. RocksDB makes each single step atomic. */
