@@ -426,6 +426,8 @@ class GatewaySharesTest extends GatewayFixture {
             if (method.getName().equals("about") && arguments[0].equals(Town.id(FAMILY))) {
                 asked.complete(null);
                 answered.join();
+            } else if (method.isDefault()) {
+                return InvocationHandler.invokeDefault(proxy, method, arguments);
             }
             return method.getReturnType() == List.class ? List.of() : null;
         };
