@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.AppendOnlyLog;
+import org.tallystick.api.Rejection;
 import org.tallystick.api.RevertedException;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.TransactionCodec;
@@ -23,8 +24,9 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
+import org.tallystick.model.SignedTransaction;
 
-/** The writes of a failed batch are signed again only if its receipt is proven. */
+/** A gateway that lies about a failure can neither repeat nor reorder the writes to a log. */
 class ForgedBatchReceiptTest extends RemoteFixture {
     @BeforeEach
     void openWithALog() {
@@ -60,6 +62,36 @@ class ForgedBatchReceiptTest extends RemoteFixture {
         assertThat(node.query(new LogContract.Read("l", 0, 10)).join().entries())
                 .extracting(LogEntry::text)
                 .containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void aRefusedWriteCannotBeSubmittedAfterALaterOne() throws Exception {
+        FaultyProxy liar = proxy(first);
+        RemoteLedger client = connect(liar.uri());
+        AppendOnlyLog log = client.log("l").as(client.account(FAMILY));
+        WireCodec.Envelope envelope = new WireCodec.Envelope(node.chainId(), node.head(), 0);
+        SubmitResult lie = new SubmitResult.Rejected(new Rejection(Rejection.Reason.QUOTA_EXCEEDED, "a lie"));
+        CompletableFuture<Bytes> withheld = new CompletableFuture<>();
+        liar.once("transactions", request -> {
+            withheld.complete(request.body());
+            request.respond(200, WireCodec.encode(out -> {
+                WireCodec.write(envelope, out);
+                WireCodec.write(lie, out);
+            }));
+        });
+        SignedTransaction inFirstLane = client.account(FAMILY)
+                .signTransaction(LogContract.ID, new LogContract().codec().encode(new LogContract.Append("m", "x")))
+                .join();
+
+        assertThat(log.append("refused").handle((index, failure) -> failure).join())
+                .hasMessageContaining("a lie");
+        client.submitForOutcome(inFirstLane).join().receiptOrThrow();
+        log.append("later").join();
+        node.submitForOutcome(TransactionCodec.decode(withheld.join())).join();
+
+        assertThat(node.query(new LogContract.Read("l", 0, 10)).join().entries())
+                .extracting(LogEntry::text)
+                .containsExactly("later");
     }
 
     @Test

@@ -44,22 +44,50 @@ public final class AccountLanes {
         private final CompletableFuture<Slot> taken = new CompletableFuture<>();
         private final AccountId account;
         private final long validUntil;
+        private final Optional<LanePin> pin;
         private final Map<Long, LocallySigned> signed = new HashMap<>(2); // by sequence number; guarded by the lanes
         volatile int lane;
         volatile long sequence;
         private volatile boolean submitted; // if set, its outcome will be reported here
         private volatile SubmitException expiry; // why its lane could not be read; null if no read has failed so
 
-        private Slot(AccountId account, long validUntil) {
+        private Slot(AccountId account, long validUntil, Optional<LanePin> pin) {
             this.account = account;
             this.validUntil = validUntil;
+            this.pin = pin;
         }
     }
 
-    /** @param inUse the keys of {@code lanes} */
-    private record Account(Map<Integer, Slot> lanes, BitSet inUse, Deque<Slot> waiting) {
+    /**
+     * @param inUse the keys of {@code lanes}
+     * @param waiting the calls that can use any lane
+     * @param pinned the calls that wait for one particular lane
+     */
+    private record Account(Map<Integer, Slot> lanes, BitSet inUse, Deque<Slot> waiting, Deque<Slot> pinned) {
         Account() {
-            this(new HashMap<>(), new BitSet(), new ArrayDeque<>());
+            this(new HashMap<>(), new BitSet(), new ArrayDeque<>(), new ArrayDeque<>());
+        }
+
+        boolean hasWaiting() {
+            return !waiting.isEmpty() || !pinned.isEmpty();
+        }
+
+        void put(int lane, Slot slot) {
+            slot.lane = lane;
+            lanes.put(lane, slot);
+            inUse.set(lane);
+        }
+
+        /** Gives a pinned slot its lane if that is free, or still held by the round that has failed. */
+        boolean tryPut(Slot slot) {
+            LanePin pin = slot.pin.orElseThrow();
+            Slot holder = lanes.get(pin.lane());
+            boolean isAvailable =
+                    holder == null || (holder.taken.isDone() && holder.validUntil == pin.roundValidUntil());
+            if (isAvailable) {
+                put(pin.lane(), slot);
+            }
+            return isAvailable;
         }
 
         /** Returns the first free lane of a range, which may wrap around; -1 if there is none. */
@@ -133,15 +161,20 @@ public final class AccountLanes {
 
     /** Acquires a lane as soon as one is free; fails with {@link SubmitException} on timeout. */
     CompletableFuture<Slot> acquire(AccountId id, long validUntil) {
-        Slot slot = new Slot(id, validUntil);
+        return acquire(id, validUntil, Optional.empty());
+    }
+
+    /** Like {@link #acquire(AccountId, long)}, but waits for the lane and sequence number that a pin requires. */
+    CompletableFuture<Slot> acquire(AccountId id, long validUntil, Optional<LanePin> pin) {
+        Slot slot = new Slot(id, validUntil, pin);
         boolean first;
         synchronized (this) {
             first = accounts.isEmpty();
             if (first && ranges() > 1) {
                 probingUntil = now() + MAX_PROBING_MILLIS;
             }
-            Deque<Slot> waiting =
-                    accounts.computeIfAbsent(id, none -> new Account()).waiting();
+            Account account = accounts.computeIfAbsent(id, none -> new Account());
+            Deque<Slot> waiting = pin.isPresent() ? account.pinned() : account.waiting();
             if (waiting.size() >= MAX_WAITING) {
                 return CompletableFuture.failedFuture(rejected(Rejection.Reason.SENDER_LIMIT, TOO_MANY));
             }
@@ -158,7 +191,7 @@ public final class AccountLanes {
         return new SubmitException(new SubmitResult.Rejected(new Rejection(reason, message)));
     }
 
-    /** Assigns free lanes, lowest first, to the calls that have waited longest. */
+    /** Assigns free lanes, lowest first, to the calls that have waited longest. Pinned calls go first. */
     private void assign(AccountId id) {
         int maxLanes = backend.parameters().maxLanes();
         List<Slot> started = new ArrayList<>();
@@ -168,15 +201,16 @@ public final class AccountLanes {
             if (probingUntil > 0 && now() < probingUntil) {
                 limit = Math.min(limit, PROBING_LANES);
             }
+            if (account != null) {
+                account.pinned().removeIf(slot -> account.tryPut(slot) && started.add(slot));
+            }
             while (account != null && !account.waiting().isEmpty()) {
                 int lane = account.freeLane(firstLane % maxLanes, limit, maxLanes);
                 if (lane < 0) {
                     break;
                 }
                 Slot slot = account.waiting().remove();
-                slot.lane = lane;
-                account.lanes().put(lane, slot);
-                account.inUse().set(lane);
+                account.put(lane, slot);
                 started.add(slot);
             }
         }
@@ -222,8 +256,12 @@ public final class AccountLanes {
                     release(slot);
                 }
             } else if (!slot.taken.isDone()) {
-                slot.sequence = next;
-                slot.taken.complete(slot);
+                if (slot.pin.isEmpty()
+                        || next >= slot.pin.get().minSequence()
+                        || slot.pin.get().hasExpired(now())) {
+                    slot.sequence = next;
+                    slot.taken.complete(slot);
+                }
             } else if (next > slot.sequence) {
                 release(slot);
             }
@@ -303,19 +341,17 @@ public final class AccountLanes {
         synchronized (this) {
             for (Account account : accounts.values()) {
                 account.waiting().removeIf(slot -> (closed || slot.validUntil < now) && ended.add(slot));
+                account.pinned().removeIf(slot -> (closed || slot.validUntil < now) && ended.add(slot));
                 for (Slot slot : List.copyOf(account.lanes().values())) {
                     if ((closed || slot.validUntil < now) && account.remove(slot)) {
                         ended.add(slot);
                     }
                 }
                 account.lanes().values().stream()
-                        .filter(slot -> !slot.taken.isDone()
-                                || (!slot.submitted && !account.waiting().isEmpty()))
+                        .filter(slot -> !slot.taken.isDone() || (!slot.submitted && account.hasWaiting()))
                         .forEach(unheard::add);
             }
-            accounts.values()
-                    .removeIf(account ->
-                            account.lanes().isEmpty() && account.waiting().isEmpty());
+            accounts.values().removeIf(account -> account.lanes().isEmpty() && !account.hasWaiting());
             busy = List.copyOf(accounts.keySet());
         }
         if (!busy.isEmpty()) {

@@ -134,7 +134,7 @@ public record SigningAccountClient(
         int inFlight = fees.isPresent() ? 1 : MAX_IN_FLIGHT;
         List<Call<R>> next = calls.subList(results.size(), Math.min(calls.size(), results.size() + inFlight));
         List<Call<?>> untyped = List.copyOf(next);
-        return afterDeposits(untyped, () -> signInOneLane(untyped, lanes.validUntil(validity)))
+        return afterDeposits(untyped, () -> signInOneLane(untyped, lanes.validUntil(validity), Optional.empty()))
                 .thenCompose(signed -> submitInOrder(next, signed, results))
                 .exceptionally(fault -> {
                     if (fault.getCause() instanceof SubmitException unsigned) {
@@ -171,12 +171,13 @@ public record SigningAccountClient(
     }
 
     /** Signs calls with consecutive sequence numbers. On a ledger with fees there must be only one. */
-    CompletableFuture<List<SignedTransaction>> signInOneLane(List<? extends Call<?>> calls, long validUntil) {
+    CompletableFuture<List<SignedTransaction>> signInOneLane(
+            List<? extends Call<?>> calls, long validUntil, Optional<LanePin> pin) {
         if (calls.size() == 1) {
-            return sign(contractOf(calls.get(0)), encode(calls.get(0)), validUntil)
+            return sign(contractOf(calls.get(0)), encode(calls.get(0)), validUntil, pin)
                     .thenApply(List::of);
         }
-        return lanes.acquire(id, validUntil).thenApply(slot -> {
+        return lanes.acquire(id, validUntil, pin).thenApply(slot -> {
             try {
                 long first = slot.sequence;
                 List<SignedTransaction> signed = new ArrayList<>();
@@ -248,18 +249,19 @@ public record SigningAccountClient(
 
     @Override
     public CompletableFuture<SignedTransaction> signTransaction(ContractId contract, Bytes call) {
-        return sign(contract, call, lanes.validUntil(validity));
-    }
-
-    private CompletableFuture<SignedTransaction> sign(ContractId contract, Bytes call, long validUntil) {
-        return fees.isEmpty()
-                ? sign(contract, call, validUntil, Optional.empty())
-                : backend.quote(id, contract, call).thenCompose(quote -> sign(contract, call, validUntil, quote));
+        return sign(contract, call, lanes.validUntil(validity), Optional.empty());
     }
 
     private CompletableFuture<SignedTransaction> sign(
-            ContractId contract, Bytes call, long validUntil, Optional<Fee.Quote> quote) {
-        return lanes.acquire(id, validUntil).thenApply(slot -> {
+            ContractId contract, Bytes call, long validUntil, Optional<LanePin> pin) {
+        return fees.isEmpty()
+                ? sign(contract, call, validUntil, pin, Optional.empty())
+                : backend.quote(id, contract, call).thenCompose(quote -> sign(contract, call, validUntil, pin, quote));
+    }
+
+    private CompletableFuture<SignedTransaction> sign(
+            ContractId contract, Bytes call, long validUntil, Optional<LanePin> pin, Optional<Fee.Quote> quote) {
+        return lanes.acquire(id, validUntil, pin).thenApply(slot -> {
             try {
                 return signAt(slot.lane, slot.sequence, contract, call, validUntil, quote);
             } catch (RuntimeException | Error e) {
@@ -286,7 +288,7 @@ public record SigningAccountClient(
     }
 
     private CompletableFuture<SubmitResult> call(ContractId contract, Bytes call, long validUntil) {
-        return sign(contract, call, validUntil)
+        return sign(contract, call, validUntil, Optional.empty())
                 .thenCompose(signed -> lanes.submit(signed)
                         .thenCompose(result -> needsResigning(signed.body(), result)
                                 .thenCompose(another -> another && lanes.now() <= validUntil

@@ -23,8 +23,8 @@ import org.tallystick.support.internal.Throwables;
  * Orders and batches the writes to logs and key-value stores, with one queue for each account and name. A write to an idle queue
  * leaves at once. Writes that arrive while a {@link WriteRound} is in flight form the next one.
  *
- * <p>Invariant: a queue starts a round only when no earlier round can still execute a write, so writes take effect in the order
- * of their arrival. Thread-safe.
+ * <p>Invariant: no batch can execute after one of a later round, so writes take effect in the order of their arrival. A round
+ * starts when the previous one has ended, and under a {@link LanePin} if that is not certain. Thread-safe.
  */
 final class WriteQueues {
     /** The memory for the waiting writes of one queue. */
@@ -32,6 +32,9 @@ final class WriteQueues {
 
     /** The memory for the waiting writes of all queues. */
     private static final long MAX_TOTAL_BYTES = 4 * MAX_WAITING_BYTES;
+
+    /** How many queues may have a {@link LanePin} before writes to further ones are rejected. */
+    static final int MAX_PINS = 1_000;
 
     /** The estimated memory of a waiting write besides its encoding. */
     private static final int BYTES_PER_WRITE = 300;
@@ -77,6 +80,7 @@ final class WriteQueues {
     private final SigningBackend backend;
     private final RetryDelays retryDelays;
     private final Map<Key, Queue> queues = new HashMap<>(); // guarded by this
+    private final Map<Key, LanePin> pins = new HashMap<>(); // guarded by this; a pin outlasts an idle queue
     private long totalBytes; // guarded by this
 
     WriteQueues(SigningBackend backend, RetryDelays retryDelays) {
@@ -95,15 +99,18 @@ final class WriteQueues {
         boolean wasIdle;
         synchronized (this) {
             wasIdle = !queues.containsKey(key);
+            if (wasIdle && !canPin(key)) {
+                return rejectAsFull(
+                        write,
+                        "a gateway has recently refused writes to " + pins.size() + " logs or stores; retry later");
+            }
             Queue queue = queues.computeIfAbsent(key, unused -> new Queue());
             queue.hasOverflowed = !queue.waiting.isEmpty()
                     && (queue.hasOverflowed || queue.bytes >= MAX_WAITING_BYTES || totalBytes >= MAX_TOTAL_BYTES);
             if (queue.hasOverflowed) {
-                SubmitException full = rejected(
-                        Rejection.Reason.SENDER_LIMIT,
+                return rejectAsFull(
+                        write,
                         queue.waiting.size() + " writes to " + key.name() + " are waiting; await some of them first");
-                write.result.completeExceptionally(full);
-                return CompletableFuture.failedFuture(full);
             }
             queue.addLast(write);
         }
@@ -111,6 +118,26 @@ final class WriteQueues {
             startRound(key);
         }
         return result;
+    }
+
+    private static CompletableFuture<Object> rejectAsFull(QueuedWrite write, String message) {
+        SubmitException full = rejected(Rejection.Reason.SENDER_LIMIT, message);
+        write.result.completeExceptionally(full);
+        return CompletableFuture.failedFuture(full);
+    }
+
+    private boolean canPin(Key key) {
+        if (pins.size() >= MAX_PINS) {
+            long now = backend.now();
+            pins.values().removeIf(pin -> pin.hasExpired(now));
+        }
+        return pins.size() < MAX_PINS || pins.containsKey(key);
+    }
+
+    private synchronized Optional<LanePin> pinOf(Key key) {
+        return Optional.ofNullable(pins.get(key))
+                .filter(pin -> !pin.hasExpired(backend.now())
+                        && pin.lane() < backend.parameters().maxLanes());
     }
 
     private void startRound(Key key) {
@@ -140,7 +167,10 @@ final class WriteQueues {
 
     private void send(Key key, List<List<QueuedWrite>> groups, CompletableFuture<Void> ended) {
         var unused = CompletableFuture.completedFuture(groups)
-                .thenCompose(all -> new WriteRound(all.get(0).get(0).client, batchesOf(all)).send())
+                .thenCompose(all -> {
+                    WriteRound round = new WriteRound(all.get(0).get(0).client, batchesOf(all));
+                    return round.send(pinOf(key)).whenComplete((result, failure) -> updatePin(key, round, result));
+                })
                 .whenComplete((result, failure) -> {
                     if (failure == null) {
                         onRoundEnd(key, groups.get(0).size(), result);
@@ -150,6 +180,15 @@ final class WriteQueues {
                     }
                     ended.complete(null);
                 });
+    }
+
+    /** @param result null if the round has ended with an exception */
+    private synchronized void updatePin(Key key, WriteRound round, WriteRound.Result result) {
+        if (result != null && result.status() == WriteRound.Status.SUCCEEDED) {
+            pins.remove(key);
+        } else {
+            round.pin().ifPresent(pin -> pins.merge(key, pin, LanePin::followedBy));
+        }
     }
 
     /** Takes the writes of the next round, grouped by transaction. Removes the queue if there are none. */

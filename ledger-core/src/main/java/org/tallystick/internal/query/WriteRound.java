@@ -2,6 +2,7 @@ package org.tallystick.internal.query;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitException;
@@ -39,24 +40,32 @@ final class WriteRound {
 
     private final SigningAccountClient client;
     private final List<StoreBatch> batches;
-    private List<SignedTransaction> transactions;
+    private List<SignedTransaction> transactions = List.of();
     private List<CompletableFuture<SubmitResult>> outcomes;
+    private boolean wasDropped;
 
     WriteRound(SigningAccountClient client, List<StoreBatch> batches) {
         this.client = client;
         this.batches = batches;
     }
 
-    /** Completes when no transaction of the round can still execute a write, as far as the client can know. */
-    CompletableFuture<Result> send() {
+    /** Completes when no transaction of the round can still execute a write, unless a gateway has lied; see {@link #pin}. */
+    CompletableFuture<Result> send(Optional<LanePin> pin) {
         long validUntil = batches.get(0).writes().get(0).validUntil;
         return CompletableFuture.completedFuture(batches)
                 .thenCompose(all ->
-                        client.signInOneLane(all.stream().map(StoreBatch::call).toList(), validUntil))
+                        client.signInOneLane(all.stream().map(StoreBatch::call).toList(), validUntil, pin))
                 .handle((signed, failure) -> failure == null
                         ? submit(signed)
                         : CompletableFuture.completedFuture(notSigned(Throwables.unwrap(failure))))
                 .thenCompose(result -> result);
+    }
+
+    /** After a failure: returns the pin for the next round, if only the word of an untrusted gateway says that this one has ended. */
+    Optional<LanePin> pin() {
+        return transactions.isEmpty() || wasDropped || client.backend().trustsRejections()
+                ? Optional.empty()
+                : Optional.of(LanePin.at(transactions.get(0).body()));
     }
 
     private Result notSigned(Throwable failure) {
@@ -150,6 +159,7 @@ final class WriteRound {
     }
 
     private CompletableFuture<Result> onFailure(int position, SubmitResult outcome) {
+        wasDropped = outcome instanceof SubmitResult.Dropped;
         if (isTooLarge(position, outcome)) {
             return CompletableFuture.completedFuture(resendFrom(position, Status.TOO_LARGE));
         } else if (isOutOfOrder(position, outcome)) {

@@ -2,6 +2,7 @@ package org.tallystick.internal.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -367,19 +368,80 @@ class WriteQueuesTest {
     void aBatchThatAnUntrustedGatewayWithholdsIsNotOvertaken() throws Exception {
         backend.trustsRejections = false;
         startRound(4, LARGE);
-        append(5, 0);
         Submitted withheld = inFlight.get(0);
         Submitted successor = inFlight.get(1);
 
         reject(Rejection.Reason.QUOTA_EXCEEDED);
         inFlight.remove(successor);
-        assertThat(inFlight)
-                .noneMatch(next -> next.body().lane() == withheld.body().lane());
-        executeAll();
-        harness.call(alice, withheld.call());
-        harness.call(alice, successor.call());
+        CompletableFuture<Long> later = append(5, 0);
+        settle();
 
-        assertThat(logged()).isSorted();
+        assertThat(positionOf(inFlight.get(0))).isEqualTo(positionOf(withheld));
+        executeAll();
+        assertThat(later).isCompletedWithValue(1L);
+        assertThatThrownBy(() -> harness.call(alice, successor.call())).isInstanceOf(ContractRevert.class);
+    }
+
+    private static String positionOf(Submitted submitted) {
+        return submitted.body().lane() + "/" + submitted.body().sequence();
+    }
+
+    private CompletableFuture<?> occupyALane() {
+        return client.callForOutcome(new Append("other", "0"));
+    }
+
+    @Test
+    void theWriteAfterAnUnprovenFailureWaitsForTheSameLane() {
+        backend.trustsRejections = false;
+        occupyALane();
+        append(0, 0);
+        settle();
+        Submitted other = inFlight.remove(0);
+        finalise(new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES));
+        run(Duration.ofSeconds(1));
+        occupyALane();
+        append(1, 0);
+        inFlight.add(0, other);
+        executeNext();
+
+        assertThat(inFlight).extracting(WriteQueuesTest::positionOf).containsExactly("1/0");
+        executeNext();
+        assertThat(inFlight).extracting(WriteQueuesTest::positionOf).containsExactly("1/0");
+        executeNext();
+        append(2, 0);
+        settle();
+        assertThat(inFlight).extracting(WriteQueuesTest::positionOf).containsExactly("0/0");
+    }
+
+    @Test
+    void aWriteSignedWithAFalseSequenceNumberExpiresBeforeTheNextIsSent() {
+        backend.trustsRejections = false;
+        backend.nextSequence = 2;
+        append(0, 0);
+        settle();
+        backend.nextSequence = 0;
+        reject(Rejection.Reason.QUOTA_EXCEEDED);
+        run(Duration.ofSeconds(30));
+
+        append(1, 0);
+        run(Duration.ofSeconds(30));
+        assertThat(inFlight).isEmpty();
+        run(Duration.ofSeconds(10));
+        assertThat(inFlight).extracting(WriteQueuesTest::positionOf).containsExactly("0/0");
+    }
+
+    @Test
+    void theQueuesWithAnUnprovenFailureAreBounded() {
+        backend.trustsRejections = false;
+        for (int log = 0; log < WriteQueues.MAX_PINS; log++) {
+            client.enqueue("l" + log, new Append("l" + log, "0"));
+            settle();
+            reject(Rejection.Reason.QUOTA_EXCEEDED);
+        }
+
+        assertThat(outcomes(List.of(append(0, 0)))).containsExactly("SENDER_LIMIT");
+        run(Duration.ofMinutes(1));
+        assertThat(append(0, 0)).isNotDone();
     }
 
     @Test
@@ -453,6 +515,7 @@ class WriteQueuesTest {
     private final class ScriptedBackend implements SigningBackend, ContractCodecs {
         Parameters parameters = Parameters.DEFAULT;
         boolean trustsRejections = true;
+        long nextSequence;
 
         @Override
         public Hash chainId() {
@@ -504,7 +567,7 @@ class WriteQueuesTest {
 
         @Override
         public CompletableFuture<Long> nextSequence(AccountId account, int lane) {
-            return CompletableFuture.completedFuture(0L);
+            return CompletableFuture.completedFuture(nextSequence);
         }
 
         @Override

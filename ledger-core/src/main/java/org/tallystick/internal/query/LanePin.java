@@ -1,0 +1,29 @@
+package org.tallystick.internal.query;
+
+import org.tallystick.model.Transaction;
+
+/**
+ * Confines a {@link WriteRound} to the lane of an earlier one that an untrusted gateway may still submit. With a sequence number
+ * that is not lower, the new round either follows the earlier batches or takes the number of one, so none of them can run later.
+ *
+ * @param minSequence the first sequence number of the earlier round
+ * @param roundValidUntil the expiry of that round, in Unix milliseconds
+ * @param validUntil the latest expiry of all rounds that this pin replaces
+ */
+record LanePin(int lane, long minSequence, long roundValidUntil, long validUntil) {
+    /** Allows for a host clock that is ahead of block time. */
+    private static final long CLOCK_SKEW_MILLIS = 5_000;
+
+    static LanePin at(Transaction first) {
+        return new LanePin(first.lane(), first.sequence(), first.validUntil(), first.validUntil());
+    }
+
+    /** Returns the pin for a round that was sent under this one, and has failed too. */
+    LanePin followedBy(LanePin next) {
+        return new LanePin(next.lane, next.minSequence, next.roundValidUntil, Math.max(validUntil, next.validUntil));
+    }
+
+    boolean hasExpired(long now) {
+        return now > validUntil + CLOCK_SKEW_MILLIS;
+    }
+}
