@@ -117,7 +117,7 @@ class RestoreRunbookIT extends Terminal {
         }
         startAll(online);
 
-        assertThat(awaitStatus("a", "1 more of these validators: d")).contains("First start or reconnect: d.");
+        awaitStatus("a", "1 more of these validators: d. Remedy: First start or reconnect: d.");
         declareLoss(online, "cannot tell a first start from a lost disk");
         add("a");
     }
