@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.gateway.WebApplication;
@@ -148,6 +149,14 @@ public final class StaticFiles {
 
     private record FileVariant(String file, boolean gzip) {}
 
+    /** A file is compressed once and served often, so the highest level pays. */
+    private static final class BestGzipOutputStream extends GZIPOutputStream {
+        BestGzipOutputStream(OutputStream out) throws IOException {
+            super(out);
+            def.setLevel(Deflater.BEST_COMPRESSION);
+        }
+    }
+
     /** @throws IllegalArgumentException when a file of the application is missing, or of an unknown type */
     public StaticFiles(Optional<WebApplication> application) {
         this.shared = Optional.empty();
@@ -265,7 +274,7 @@ public final class StaticFiles {
 
     private GatewayResponse load(FileVariant variant) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (OutputStream out = variant.gzip() ? new GZIPOutputStream(bytes) : bytes) {
+        try (OutputStream out = variant.gzip() ? new BestGzipOutputStream(bytes) : bytes) {
             out.write(asServed(variant.file()).toArray());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -47,7 +47,8 @@ const CHECKPOINT = /^tallystick\/([0-9a-f]{64})\n([1-9]\d{0,14})\n([A-Za-z0-9+/]
  * @throws {LedgerError} MALFORMED
  */
 export function splitAnchor(file) {
-  const mark = tag('fixed'); // not a module constant, as the module must load without TextEncoder
+  // Not a module constant, as the module must load without TextEncoder.
+  const mark = tag('fixed');
   const trailerAt = file.length - U32 - mark.length;
   if (trailerAt < 0 || !isSameBytes(file.subarray(-mark.length), mark)) {
     return { proof: file, anchor: null };

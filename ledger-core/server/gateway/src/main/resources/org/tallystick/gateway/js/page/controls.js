@@ -266,7 +266,8 @@ function measuredControl(schema, field, name, leader) {
     try {
       return inRecord(field, { [String(unitPath(field)?.[0])]: leader.read() }).unit;
     } catch {
-      return undefined; // a nested record cannot be read until it is filled in
+      // A nested record cannot be read until it is filled in.
+      return undefined;
     }
   };
   const unit = { node: el('div'), read: readUnit };

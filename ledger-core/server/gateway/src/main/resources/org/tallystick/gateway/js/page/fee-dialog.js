@@ -23,7 +23,8 @@ function confirm({ max, symbol }) {
     el('div.row', el('button', choose(''), t('fee.decline')), el('button.primary', choose('pay'), t('fee.pay'))),
   );
   document.body.append(dialog);
-  dialog.showModal(); // focuses the first button, so a held-down key cannot confirm the fee
+  // Focuses the first button, so a held-down key cannot confirm the fee.
+  dialog.showModal();
   return new Promise((resolve) => {
     dialog.onclose = () => {
       dialog.remove();

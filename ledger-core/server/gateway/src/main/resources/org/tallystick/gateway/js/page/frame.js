@@ -32,7 +32,8 @@ export function showConnection(isConnected) {
   if (isConnected) {
     fill(connectionNotice);
   } else if (!connectionNotice.hasChildNodes()) {
-    fill(connectionNotice, note('warn', t('frame.offline'))); // only once, as a screen reader announces each change
+    // Only once, as a screen reader announces each change.
+    fill(connectionNotice, note('warn', t('frame.offline')));
   }
 }
 

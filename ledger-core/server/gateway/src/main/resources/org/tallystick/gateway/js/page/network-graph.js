@@ -22,7 +22,8 @@ const RADII_OF_DOTS = { x: 44, y: 44 };
  */
 export function ringPositions(count) {
   const radii = count <= MAX_NAMED ? RADII_OF_BOXES : RADII_OF_DOTS;
-  const start = count === 2 || count === 4 ? -0.5 : 0; // a row and a square leave more room than a column and a diamond
+  // A row and a square leave more room than a column and a diamond.
+  const start = count === 2 || count === 4 ? -0.5 : 0;
   const angles = Array.from({ length: count }, (_, index) => (2 * Math.PI * (start + index)) / count);
   const across = spread(angles.map(Math.sin), radii.x);
   const down = spread(
