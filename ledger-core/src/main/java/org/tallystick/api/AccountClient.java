@@ -53,6 +53,19 @@ public interface AccountClient {
     AccountClient withValidity(Duration validity);
 
     /**
+     * Returns a client for one write that may be sent any number of times, by any process, and takes effect at most once. Use it to
+     * retry after a crash or an indeterminate outcome.
+     *
+     * <p>Once a call with the key has succeeded, the same call returns the same value without running. Another call reverts with
+     * {@link org.tallystick.model.Outcome#IDEMPOTENCY_KEY_REUSED}. A call that has reverted leaves the key free. The ledger
+     * forgets a key after {@link org.tallystick.model.Parameters#idempotencyKeyLifetimeMs()}, and a repeat then runs again.
+     *
+     * @param key unique among this account's writes, such as {@code "order-4711"}; stored on-chain
+     * @throws IllegalArgumentException unless it has 1 to 128 printable ASCII characters
+     */
+    AccountClient withIdempotencyKey(String key);
+
+    /**
      * Executes a call of the contract that declares its record, or a {@link CallBatch}. Attachments are deposited first.
      * Transient rejections are retried until the transaction expires.
      *
@@ -78,6 +91,7 @@ public interface AccountClient {
      * @return fails as {@link #call} does, for the first unsuccessful call. All earlier calls have succeeded. Later calls that
      *     were already in flight may still be executed, so each call must check that it is next in sequence. No call is signed
      *     twice.
+     * @throws IllegalArgumentException if this client has an idempotency key, and there are several calls
      */
     default <R> CompletableFuture<List<CallResult<R>>> callInOrder(List<? extends Call<R>> calls) {
         return this.<R>callInOrderForOutcomes(calls)
@@ -100,7 +114,7 @@ public interface AccountClient {
     <R> CompletableFuture<R> enqueue(String name, Call<R> call);
 
     /**
-     * Signs a transaction without submitting it, so that the application can persist it first. Its lane stays reserved until it
+     * Signs a transaction without submitting it, for example for a sponsor. This client reserves its lane until it
      * is final, rejected or expired, wherever it is submitted. Fails with {@link SubmitException} if no lane becomes free in
      * time.
      */

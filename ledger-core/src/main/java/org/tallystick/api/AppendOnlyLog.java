@@ -51,6 +51,16 @@ public final class AppendOnlyLog {
     }
 
     /**
+     * Returns the same log, for one write that takes effect at most once however often it is sent. Writes with keys are ordered and
+     * batched like any others. See {@link AccountClient#withIdempotencyKey}.
+     *
+     * @throws IllegalStateException if this handle has no account
+     */
+    public AppendOnlyLog withIdempotencyKey(String key) {
+        return as(writer().withIdempotencyKey(key));
+    }
+
+    /**
      * Appends text, such as JSON, and returns its index, from 0.
      *
      * @param text at most {@link Content#MAX_BYTES} bytes of UTF-8, without the character U+0000

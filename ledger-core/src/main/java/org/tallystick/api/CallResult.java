@@ -2,6 +2,7 @@ package org.tallystick.api;
 
 import java.util.List;
 import org.tallystick.contract.Event;
+import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 
 /**
@@ -23,6 +24,14 @@ public final class CallResult<R> {
      */
     public R value() {
         return outcome.resultOrThrow();
+    }
+
+    /**
+     * Whether an earlier call with the same {@linkplain AccountClient#withIdempotencyKey idempotency key} had already succeeded. The
+     * value is then that call's, and there are no events.
+     */
+    public boolean isRepeat() {
+        return receipt().outcome() instanceof Outcome.Repeated;
     }
 
     /** Returns the receipt, which has the transaction id, the block height and the fee. */

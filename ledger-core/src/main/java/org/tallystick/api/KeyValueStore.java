@@ -58,6 +58,16 @@ public final class KeyValueStore {
         return new KeyValueStore(ledger, name, Optional.of(account));
     }
 
+    /**
+     * Returns the same store, for one write that takes effect at most once however often it is sent. Writes with keys are ordered and
+     * batched like any others. See {@link AccountClient#withIdempotencyKey}.
+     *
+     * @throws IllegalStateException if this handle has no account
+     */
+    public KeyValueStore withIdempotencyKey(String key) {
+        return as(writer().withIdempotencyKey(key));
+    }
+
     /** Sets a key to a text, such as JSON, and returns its new {@linkplain KeyValue#version() version}. */
     public CompletableFuture<Long> put(String key, String text) {
         return send(new KeyValueContract.Put(name, key, text));

@@ -53,7 +53,7 @@ public final class RevertedException extends LedgerException {
     static void requireSuccess(Receipt receipt, Optional<ContractCodec> own, ContractCodecs codecs) {
         if (receipt.outcome() instanceof Outcome.Reverted reverted) {
             throw of(reverted, own, codecs, receipt);
-        } else if (!receipt.succeeded()) {
+        } else if (receipt.outcome() instanceof Outcome.Failed) {
             throw of(receipt);
         }
     }
@@ -78,9 +78,9 @@ public final class RevertedException extends LedgerException {
      * @param receipt that of the batch, which reports success
      */
     @Experimental
-    public static RevertedException ofBatchedWrite(Reason reason, Receipt receipt, ContractCodecs codecs) {
-        ContractCodec codec = codecs.codec(reason.getClass());
-        return of(codec.reverted(reason), Optional.of(codec), codecs, receipt);
+    public static RevertedException ofBatchedWrite(
+            Outcome.Reverted reverted, ContractCodec codec, Receipt receipt, ContractCodecs codecs) {
+        return of(reverted, Optional.of(codec), codecs, receipt);
     }
 
     /** Maps a write's result to true, and a revert with the given reason to false. Any other failure remains. */

@@ -2,7 +2,6 @@ package org.tallystick.api;
 
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 
 /** The result of submitting a transaction. */
@@ -36,10 +35,7 @@ public sealed interface SubmitResult {
      */
     default Bytes resultOrThrow() {
         Receipt receipt = receiptOrThrow();
-        if (receipt.outcome() instanceof Outcome.Succeeded succeeded) {
-            return succeeded.result();
-        }
-        throw RevertedException.of(receipt);
+        return receipt.outcome().returnValue().orElseThrow(() -> RevertedException.of(receipt));
     }
 
     /**

@@ -21,6 +21,9 @@ public final class ConfigCodec {
     /** The format version of parameters that end with a time zone other than UTC. */
     private static final int ZONED = 2;
 
+    /** The format version of parameters that end with any time zone, and a lifetime of idempotency keys other than the default. */
+    private static final int WITH_KEY_LIFETIME = 3;
+
     /** The format version of a validator set that ends with voting powers, not all of them 1. */
     private static final int WEIGHTED = 2;
 
@@ -96,8 +99,8 @@ public final class ConfigCodec {
 
     /** Writes parameters as part of an enclosing encoding. */
     public static void write(Parameters parameters, CanonicalWriter out) {
-        boolean isZoned = !parameters.timeZone().equals(PosixTimeZone.UTC);
-        out.u8(isZoned ? ZONED : VERSION)
+        int version = versionOf(parameters);
+        out.u8(version)
                 .u32(parameters.protocol())
                 .u32(parameters.maxBlockBytes())
                 .u32(parameters.maxBlockTransactions())
@@ -109,9 +112,20 @@ public final class ConfigCodec {
                 .u32(parameters.maxViewTimeoutMs())
                 .u32(parameters.heartbeatMs())
                 .bytes16(parameters.engineSettings());
-        if (isZoned) {
+        if (version >= ZONED) {
             out.text(parameters.timeZone());
         }
+        if (version == WITH_KEY_LIFETIME) {
+            out.u64(parameters.idempotencyKeyLifetimeMs());
+        }
+    }
+
+    /** Returns the lowest version that can represent the parameters, which is the only valid one. */
+    private static int versionOf(Parameters parameters) {
+        if (parameters.idempotencyKeyLifetimeMs() != Parameters.DEFAULT.idempotencyKeyLifetimeMs()) {
+            return WITH_KEY_LIFETIME;
+        }
+        return parameters.timeZone().equals(PosixTimeZone.UTC) ? VERSION : ZONED;
     }
 
     public static ValidatorSet readValidators(CanonicalReader in) throws MalformedException {
@@ -143,10 +157,10 @@ public final class ConfigCodec {
     /** Reads parameters from an enclosing encoding. */
     public static Parameters readParameters(CanonicalReader in) throws MalformedException {
         int version = in.u8("version of the parameters");
-        if (version != ZONED) {
+        if (version != ZONED && version != WITH_KEY_LIFETIME) {
             requireVersion(version, "parameters");
         }
-        return in.part(
+        Parameters parameters = in.part(
                 "parameters",
                 reader -> new Parameters(
                         reader.u32("protocol", Integer.MAX_VALUE),
@@ -160,15 +174,15 @@ public final class ConfigCodec {
                         reader.u32("max_view_timeout_ms", Integer.MAX_VALUE),
                         reader.u32("heartbeat_ms", Integer.MAX_VALUE),
                         reader.bytes16("engine_settings", Parameters.MAX_ENGINE_SETTINGS),
-                        version == ZONED ? readTimeZone(reader) : PosixTimeZone.UTC));
-    }
-
-    private static String readTimeZone(CanonicalReader in) throws MalformedException {
-        String rule = in.text("time_zone", PosixTimeZone.MAX_LENGTH);
-        if (rule.equals(PosixTimeZone.UTC)) { // non-canonical encoding
-            throw new MalformedException("parameters with the time zone " + rule + " have the version " + VERSION);
+                        version >= ZONED ? reader.text("time_zone", PosixTimeZone.MAX_LENGTH) : PosixTimeZone.UTC,
+                        version == WITH_KEY_LIFETIME
+                                ? reader.u64("idempotency_key_lifetime_ms")
+                                : Parameters.DEFAULT.idempotencyKeyLifetimeMs()));
+        if (version != versionOf(parameters)) {
+            throw new MalformedException("parameters with the time zone " + parameters.timeZone()
+                    + " and this lifetime of idempotency keys have the version " + versionOf(parameters));
         }
-        return rule;
+        return parameters;
     }
 
     private static void requireVersion(int version, String what) throws MalformedException {

@@ -48,7 +48,7 @@ public final class TransactionCodec {
 
     /** Returns whether an encoded transaction claims to offer a fee. Reads only its first byte. */
     public static boolean offersFee(byte[] encoded) {
-        return encoded.length > 0 && encoded[0] == TransactionEncoder.WITH_FEE;
+        return encoded.length > 0 && TransactionEncoder.hasFee(encoded[0]);
     }
 
     /** Returns the message to sign with each of the sender's keys. */

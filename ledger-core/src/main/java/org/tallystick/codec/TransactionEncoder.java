@@ -13,15 +13,28 @@ import org.tallystick.model.TransactionSignature;
 /** Writes what {@link TransactionReader} reads. Stateless and thread-safe. */
 final class TransactionEncoder {
     static final Bytes ID_TAG = Bytes.utf8("tallystick/txid ");
-    static final int VERSION = 1;
+    private static final int VERSION = 1;
 
-    /** The format version with a fee at the end of the body. */
-    static final int WITH_FEE = 2;
+    // Added to the version for each optional part at the end of the body.
+    private static final int WITH_FEE = 1;
+    private static final int WITH_IDEMPOTENCY_KEY = 2;
 
     /** Initial capacity for the fixed-size fields, a contract's name and one signature, so that the buffer seldom grows. */
     private static final int USUAL_OVERHEAD_BYTES = 320;
 
     private TransactionEncoder() {}
+
+    static boolean isKnown(int version) {
+        return version >= VERSION && version <= VERSION + WITH_FEE + WITH_IDEMPOTENCY_KEY;
+    }
+
+    static boolean hasFee(int version) {
+        return isKnown(version) && ((version - VERSION) & WITH_FEE) != 0;
+    }
+
+    static boolean hasIdempotencyKey(int version) {
+        return isKnown(version) && ((version - VERSION) & WITH_IDEMPOTENCY_KEY) != 0;
+    }
 
     /** The id of a transaction; see {@link TransactionCodec#id}. */
     static Hash id(Transaction body) {
@@ -36,7 +49,9 @@ final class TransactionEncoder {
                 + body.call().size()
                 + Hash.SIZE * body.attachments().size();
         CanonicalWriter out = new CanonicalWriter(expectedBytes);
-        out.u8(body.fee().isPresent() ? WITH_FEE : VERSION)
+        out.u8(VERSION
+                        + (body.fee().isPresent() ? WITH_FEE : 0)
+                        + (body.idempotencyKey().isPresent() ? WITH_IDEMPOTENCY_KEY : 0))
                 .hash(body.chainId())
                 .hash(body.sender().hash())
                 .u16(body.lane())
@@ -52,6 +67,7 @@ final class TransactionEncoder {
             out.u64(fee.max().units()).u64(fee.tip()).u8(fee.sponsor().isPresent() ? 1 : 0);
             fee.sponsor().ifPresent(sponsor -> out.hash(sponsor.hash()));
         }
+        body.idempotencyKey().ifPresent(out::text);
         return out;
     }
 

@@ -63,8 +63,8 @@ public final class TransactionReader {
 
     private Transaction readBody() throws MalformedException {
         int version = in.u8("transaction version");
-        if (version != TransactionEncoder.VERSION && version != TransactionEncoder.WITH_FEE) {
-            throw new MalformedException("transaction version " + version + " is not known; 1 and 2 are");
+        if (!TransactionEncoder.isKnown(version)) {
+            throw new MalformedException("transaction version " + version + " is not known; 1 to 4 are");
         }
         return new Transaction(
                 readChainId(),
@@ -76,7 +76,10 @@ public final class TransactionReader {
                 in.bytes32("call", TransactionCodec.MAX_BYTES),
                 in.u64("resource limit"),
                 readAttachments(),
-                version == TransactionEncoder.WITH_FEE ? Optional.of(readFee()) : Optional.empty());
+                TransactionEncoder.hasFee(version) ? Optional.of(readFee()) : Optional.empty(),
+                TransactionEncoder.hasIdempotencyKey(version)
+                        ? Optional.of(in.text("idempotency key", Transaction.MAX_IDEMPOTENCY_KEY))
+                        : Optional.empty());
     }
 
     private Fee readFee() throws MalformedException {

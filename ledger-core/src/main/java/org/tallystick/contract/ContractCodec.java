@@ -351,6 +351,12 @@ public final class ContractCodec {
         return resultCodecs.get(request.getClass()).encode(answer);
     }
 
+    /** Encodes a call's result, as in a receipt. */
+    @Experimental
+    public <R> Bytes encodeCallResult(Call<R> call, R result) {
+        return encodeResult(call, result);
+    }
+
     /** Decodes a call's result. */
     @SuppressWarnings("unchecked")
     public <R> R decodeResult(Call<R> call, Bytes encoded) throws MalformedException {

@@ -47,6 +47,11 @@ public record Fee(Amount max, long tip, Optional<AccountId> sponsor) {
                     signatureUnits);
         }
 
+        /** Returns the quote for the same call with an idempotency key, which costs at most as much as two more signatures. */
+        public Quote withIdempotencyKey(long maxLimit) {
+            return forSigners(3, 0, maxLimit);
+        }
+
         /** Returns the minimum {@link Fee#max} with which a transaction is currently valid. */
         public Amount minFee(long tip) {
             return cost(basePrice + tip, units(resourceLimit, sizeUnits));

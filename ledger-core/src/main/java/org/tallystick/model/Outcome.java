@@ -22,6 +22,23 @@ public sealed interface Outcome {
     }
 
     /**
+     * An earlier transaction of the sender has succeeded with the same call and idempotency key. This one has not run the call,
+     * so it is no evidence of a second effect.
+     *
+     * @param result what the earlier call returned, at most {@link #MAX_RESULT} bytes
+     * @param firstTransactionId the earlier transaction, whose receipt has the events
+     */
+    record Repeated(Bytes result, Hash firstTransactionId) implements Outcome {
+        /** Checks the size of the result. */
+        public Repeated {
+            Objects.requireNonNull(firstTransactionId, "firstTransactionId");
+            if (result.size() > MAX_RESULT) {
+                throw new IllegalArgumentException("a result has at most 4096 bytes, not " + result.size());
+            }
+        }
+    }
+
+    /**
      * A contract reverted the call with a reason; the state is unchanged.
      *
      * @param contract the one that reverted: the one that was called, or one that it queried
@@ -90,6 +107,17 @@ public sealed interface Outcome {
          */
         UNKNOWN_CONTRACT
     }
+
+    /** Returns the contract's encoded return value if the call has succeeded, in this transaction or in the one that it repeats. */
+    default Optional<Bytes> returnValue() {
+        if (this instanceof Succeeded succeeded) {
+            return Optional.of(succeeded.result());
+        }
+        return this instanceof Repeated repeated ? Optional.of(repeated.result()) : Optional.empty();
+    }
+
+    /** The code with which a call reverts if another call of its sender has used its idempotency key. */
+    String IDEMPOTENCY_KEY_REUSED = "idempotency-key-reused";
 
     /** The maximum size of a result, in bytes. */
     int MAX_RESULT = 4096;

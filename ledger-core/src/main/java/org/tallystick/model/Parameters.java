@@ -26,6 +26,8 @@ import org.tallystick.internal.text.PosixTimeZonePrinter;
  *     {@code PowSettings}; at most 1,024 bytes, and empty for its defaults
  * @param timeZone the zone in which contracts compute dates: a POSIX TZ rule such as {@code CET-1CEST,M3.5.0,M10.5.0/3}, so that no
  *     node needs its host's tables. {@link Builder#timeZone(ZoneId)} derives one
+ * @param idempotencyKeyLifetimeMs how long a used idempotency key is remembered, in ms of block time, from 1 minute to 366 days.
+ *     A change applies to the keys that are used afterwards
  */
 public record Parameters(
         int protocol,
@@ -39,7 +41,8 @@ public record Parameters(
         int maxViewTimeoutMs,
         int heartbeatMs,
         @MaxBytes(1024) Bytes engineSettings,
-        @MaxBytes(PosixTimeZone.MAX_LENGTH) String timeZone) {
+        @MaxBytes(PosixTimeZone.MAX_LENGTH) String timeZone,
+        long idempotencyKeyLifetimeMs) {
     /**
      * The highest {@link #protocol} version this library supports. Protocol 2 charges resource units for each transaction
      * signature after the first.
@@ -65,7 +68,8 @@ public record Parameters(
             10_000,
             0,
             Bytes.EMPTY,
-            PosixTimeZone.UTC);
+            PosixTimeZone.UTC,
+            7L * 86_400_000);
 
     public Parameters {
         check("protocol", protocol, 1, Integer.MAX_VALUE);
@@ -80,6 +84,7 @@ public record Parameters(
         check("heartbeat_ms", heartbeatMs, 0, 86_400_000);
         check("the number of bytes of engine_settings", engineSettings.size(), 0, MAX_ENGINE_SETTINGS);
         PosixTimeZone.parse(timeZone);
+        check("idempotency_key_lifetime_ms", idempotencyKeyLifetimeMs, 60_000, 366L * 86_400_000);
     }
 
     /** Returns a builder initialised with these values. */
@@ -107,6 +112,7 @@ public record Parameters(
         private int heartbeatMs;
         private Bytes engineSettings;
         private String timeZone;
+        private long idempotencyKeyLifetimeMs;
 
         private Builder(Parameters from) {
             protocol = from.protocol;
@@ -121,6 +127,7 @@ public record Parameters(
             heartbeatMs = from.heartbeatMs;
             engineSettings = from.engineSettings;
             timeZone = from.timeZone;
+            idempotencyKeyLifetimeMs = from.idempotencyKeyLifetimeMs;
         }
 
         /** The ledger protocol version. */
@@ -200,6 +207,12 @@ public record Parameters(
             return this;
         }
 
+        /** How long a used idempotency key is remembered; 7 days by default. */
+        public Builder idempotencyKeyLifetime(Duration value) {
+            idempotencyKeyLifetimeMs = value.toMillis();
+            return this;
+        }
+
         /**
          * Builds the parameters.
          *
@@ -218,7 +231,8 @@ public record Parameters(
                     maxViewTimeoutMs,
                     heartbeatMs,
                     engineSettings,
-                    timeZone);
+                    timeZone,
+                    idempotencyKeyLifetimeMs);
         }
     }
 }

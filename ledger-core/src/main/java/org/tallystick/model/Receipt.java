@@ -62,7 +62,7 @@ public record Receipt(
         this(transactionId, height, index, outcome, resourcesUsed, events, salt, Optional.empty());
     }
 
-    /** Whether the call succeeded. */
+    /** Whether this transaction has run its call successfully. False for a {@linkplain Outcome.Repeated repeat}, which has no effect. */
     public boolean succeeded() {
         return outcome instanceof Outcome.Succeeded;
     }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.tallystick.internal.text.TextBounds;
 import org.tallystick.support.Experimental;
 
 /**
@@ -20,6 +21,8 @@ import org.tallystick.support.Experimental;
  * @param resourceLimit the maximum resource units that the execution may use; positive
  * @param attachments salted commitments to off-chain data, at most {@link #MAX_ATTACHMENTS}
  * @param fee the fee offer; empty on a ledger without an {@link Economy}, and for the calls that are free on one with it
+ * @param idempotencyKey names this write among those of its sender, so that another transaction with the same call and key is
+ *     {@linkplain Outcome.Repeated not executed}; see {@link #requireIdempotencyKey}
  */
 public record Transaction(
         Hash chainId,
@@ -31,12 +34,16 @@ public record Transaction(
         Bytes call,
         long resourceLimit,
         List<Hash> attachments,
-        @Experimental Optional<Fee> fee) {
+        @Experimental Optional<Fee> fee,
+        Optional<String> idempotencyKey) {
     /** The maximum number of attachment commitments per transaction. */
     public static final int MAX_ATTACHMENTS = 64;
 
     /** The highest lane number. */
     public static final int MAX_LANE = 0xFFFF;
+
+    /** The maximum length of an idempotency key, in characters. */
+    public static final int MAX_IDEMPOTENCY_KEY = 128;
 
     @Experimental
     public Transaction {
@@ -45,6 +52,7 @@ public record Transaction(
         Objects.requireNonNull(contract, "contract");
         Objects.requireNonNull(call, "call");
         attachments = List.copyOf(attachments);
+        idempotencyKey.ifPresent(Transaction::requireIdempotencyKey);
         require(lane >= 0 && lane <= MAX_LANE, "lane must be from 0 to 65535, not ", lane);
         require(sequence >= 0, "sequence must not be negative: ", sequence);
         require(validUntil >= 0, "valid-until must not be negative: ", validUntil);
@@ -55,7 +63,7 @@ public record Transaction(
         }
     }
 
-    /** A transaction without a fee. */
+    /** A transaction without a fee or an idempotency key. */
     public Transaction(
             Hash chainId,
             AccountId sender,
@@ -66,7 +74,28 @@ public record Transaction(
             Bytes call,
             long resourceLimit,
             List<Hash> attachments) {
-        this(chainId, sender, lane, sequence, validUntil, contract, call, resourceLimit, attachments, Optional.empty());
+        this(
+                chainId,
+                sender,
+                lane,
+                sequence,
+                validUntil,
+                contract,
+                call,
+                resourceLimit,
+                attachments,
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /**
+     * Checks an idempotency key, and returns it.
+     *
+     * @throws IllegalArgumentException unless it has 1 to {@link #MAX_IDEMPOTENCY_KEY} printable ASCII characters
+     */
+    public static String requireIdempotencyKey(String key) {
+        TextBounds.requireAscii(key, MAX_IDEMPOTENCY_KEY, "an idempotency key");
+        return key;
     }
 
     /** The account that pays in place of the sender. */
@@ -107,6 +136,7 @@ public record Transaction(
         private long resourceLimit = 1_000_000;
         private List<Hash> attachments = List.of();
         private Optional<Fee> fee = Optional.empty();
+        private Optional<String> idempotencyKey = Optional.empty();
 
         private Builder(Hash chainId, AccountId sender) {
             this.chainId = chainId;
@@ -152,6 +182,12 @@ public record Transaction(
             return this;
         }
 
+        /** Sets the idempotency key. */
+        public Builder idempotencyKey(String value) {
+            idempotencyKey = Optional.of(value);
+            return this;
+        }
+
         /**
          * Builds the unsigned transaction.
          *
@@ -160,7 +196,17 @@ public record Transaction(
          */
         public Transaction build() {
             return new Transaction(
-                    chainId, sender, lane, sequence, validUntil, contract, call, resourceLimit, attachments, fee);
+                    chainId,
+                    sender,
+                    lane,
+                    sequence,
+                    validUntil,
+                    contract,
+                    call,
+                    resourceLimit,
+                    attachments,
+                    fee,
+                    idempotencyKey);
         }
     }
 }

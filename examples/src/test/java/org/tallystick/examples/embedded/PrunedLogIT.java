@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -17,6 +18,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.Retention;
 import org.tallystick.api.Subscription;
 import org.tallystick.contract.store.LogEntry;
+import org.tallystick.crypto.PrivateKey;
 import org.tallystick.node.cluster.LocalCluster;
 
 /** Batched entries can be read, watched and proven without the blocks that appended them. */
@@ -59,6 +61,42 @@ class PrunedLogIT {
             cluster.stopAll();
             assertThat(TokenLedger.verifyStore(cluster, 0).findings()).isEmpty();
             assertThat(TokenLedger.verifyStore(cluster, 1).findings()).isEmpty();
+        }
+    }
+
+    @Test
+    void anIdempotencyKeyOutlivesItsBlockAndARestartAndReachesANodeThatJoinsBySnapshot(@TempDir Path directory) {
+        Retention shortest = Retention.ofBlocks(Retention.MIN_BLOCKS);
+        PrivateKey key = PrivateKey.fromSeed(new byte[32]);
+        Function<Ledger, Long> appendOnce = node -> node.log("sales")
+                .as(node.account(key))
+                .withIdempotencyKey("sale-1")
+                .append("sold")
+                .join();
+        try (LocalCluster cluster =
+                LocalCluster.in(directory).validators(1).observers(1).create()) {
+            Ledger validator = cluster.start(0, builder -> builder.retention(shortest));
+            cluster.awaitRunning(0);
+            appendOnce.apply(validator);
+            long firstHeight = validator.head().height();
+            while (validator.head().height() < firstHeight + 600) {
+                validator.log("filler").append("a block").join();
+            }
+            validator.operations().prune().join();
+            cluster.stopAll();
+
+            List<Ledger> nodes = IntStream.range(0, 2)
+                    .mapToObj(node -> cluster.start(node, builder -> builder.retention(shortest)))
+                    .toList();
+            cluster.awaitSameHead(0, 1);
+            cluster.awaitRunning(0);
+            cluster.awaitRunning(1);
+
+            for (Ledger node : nodes) {
+                assertThat(node.chain().block(firstHeight).join()).isEmpty();
+                assertThat(appendOnce.apply(node)).isZero();
+                assertThat(node.log("sales").size().join()).isOne();
+            }
         }
     }
 

@@ -7,6 +7,7 @@ import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -129,6 +131,46 @@ abstract class LedgerClientContract {
     private SignedTransaction sign(AccountClient signer, Call<?> call) {
         ContractCodec codec = client.codecs().codec(call.getClass());
         return signer.signTransaction(codec.id(), codec.encode(call)).join();
+    }
+
+    @Test
+    void aCallWithAnIdempotencyKeyRunsOnceHoweverOftenItIsSent() {
+        AccountClient once = account.withIdempotencyKey("grant-8801");
+
+        List<CallResult<Long>> results = Stream.generate(() -> once.call(grant(8801))).limit(4).toList().stream()
+                .map(CompletableFuture::join)
+                .toList();
+
+        assertThat(results).extracting(CallResult::value).containsOnly(8801L);
+        assertThat(results).extracting(CallResult::isRepeat).containsExactlyInAnyOrder(false, true, true, true);
+        assertThat(results).flatExtracting(CallResult::events).hasSize(1);
+        assertThatThrownBy(once.call(grant(8802))::join).hasMessageContaining("give each write its own key");
+        assertThatThrownBy(() -> once.callInOrder(List.of(grant(8803), grant(8804))))
+                .hasMessageContaining("names one call");
+        assertThatThrownBy(() -> account.withIdempotencyKey("é")).hasMessageContaining("1 to 128 printable ASCII");
+    }
+
+    @Test
+    void writesWithIdempotencyKeysAreBatchedAndRepeatedInAnyGrouping() {
+        AppendOnlyLog log = client.log("outbox").as(account);
+        KeyValueStore store = client.keyValueStore("outbox").as(account);
+        for (int count : List.of(20, 1, 40)) {
+            List<CompletableFuture<Long>> appends = new ArrayList<>();
+            List<CompletableFuture<Long>> puts = new ArrayList<>();
+            for (int i = 0; i < count; i++) {
+                appends.add(log.withIdempotencyKey("append-" + i).append("entry " + i));
+                puts.add(store.withIdempotencyKey("put-" + i).put("key", "value " + i));
+            }
+            CompletableFuture<Long> reused = log.withIdempotencyKey("append-0").append("another entry");
+            assertThatThrownBy(reused::join).hasMessageContaining("give each write its own key");
+            for (int i = 0; i < count; i++) {
+                assertThat(appends.get(i).join()).isEqualTo(i);
+                assertThat(puts.get(i).join()).isEqualTo(i + 1);
+            }
+        }
+
+        assertThat(log.size().join()).isEqualTo(40);
+        assertThat(store.get("key").join().orElseThrow().version()).isEqualTo(40);
     }
 
     @Test

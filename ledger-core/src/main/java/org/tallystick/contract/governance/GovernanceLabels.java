@@ -25,6 +25,7 @@ final class GovernanceLabels {
             due = proposals that can run
             heartbeatMs = heartbeat (ms)
             height = block
+            idempotencyKeyLifetimeMs = lifetime of idempotency keys (ms)
             maxBlockBytes = maximum block size (bytes)
             maxBlockTransactions = maximum transactions per block
             maxLanes = maximum lanes per account
@@ -90,6 +91,7 @@ final class GovernanceLabels {
             heartbeatMs = hartslag (ms)
             height = blok
             id = kenmerk
+            idempotencyKeyLifetimeMs = bewaartijd van idempotentiesleutels (ms)
             key = sleutel
             maxBlockBytes = grootste blok (bytes)
             maxBlockTransactions = meeste transacties per blok

@@ -4,11 +4,13 @@ import static org.tallystick.contract.store.StoreRecords.MAX_NAME;
 import static org.tallystick.contract.store.StoreRecords.NONCE_SIZE;
 import static org.tallystick.contract.store.StoreRecords.requireName;
 import static org.tallystick.contract.store.StoreRecords.requireNotNegative;
+import static org.tallystick.model.Transaction.MAX_IDEMPOTENCY_KEY;
 
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
@@ -32,6 +34,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 import org.tallystick.model.Receipt;
+import org.tallystick.model.Transaction;
 import org.tallystick.support.Experimental;
 
 /**
@@ -139,13 +142,24 @@ public final class KeyValueContract extends RecordContract {
      * A write of a {@link WriteAll}; see {@link Put}.
      *
      * @param content empty to delete the key
+     * @param idempotencyKey has the same effect as in a transaction with that {@link Put} or {@link Delete}
      */
     @Experimental
-    public record Write(@MaxBytes(MAX_KEY) String key, Optional<Content> content, Optional<Long> expectedVersion) {
-        /** Checks the key and the version. */
+    public record Write(
+            @MaxBytes(MAX_KEY) String key,
+            Optional<Content> content,
+            Optional<Long> expectedVersion,
+            Optional<@MaxBytes(MAX_IDEMPOTENCY_KEY) String> idempotencyKey) {
+        /** Checks the keys and the version. */
         public Write {
             TextBounds.requireUtf8(key, 1, MAX_KEY, "a key");
             requireNotNegative("a version", expectedVersion.orElse(ABSENT));
+            idempotencyKey.ifPresent(Transaction::requireIdempotencyKey);
+        }
+
+        /** A write without an idempotency key. */
+        public Write(String key, Optional<Content> content, Optional<Long> expectedVersion) {
+            this(key, content, expectedVersion, Optional.empty());
         }
     }
 
@@ -172,6 +186,18 @@ public final class KeyValueContract extends RecordContract {
     /** The key belongs to another account; see {@link NotTheKeyOwner}. */
     @Experimental
     public record OtherOwner(AccountId owner) implements WriteResult {}
+
+    /** The same put had already succeeded with this idempotency key, and has returned this version. */
+    @Experimental
+    public record RepeatedPut(long version) implements WriteResult {}
+
+    /** The same delete had already succeeded with this idempotency key, and has returned whether the key existed. */
+    @Experimental
+    public record RepeatedDelete(boolean existed) implements WriteResult {}
+
+    /** Another call has used the idempotency key. */
+    @Experimental
+    public record KeyReused() implements WriteResult {}
 
     /** Transfers a key to another account, and returns its new version. For the owner of the key or of the store. */
     @Label(in = "en", value = "Make {owner} the owner of the key {key} in the store {store}.")
@@ -383,7 +409,7 @@ public final class KeyValueContract extends RecordContract {
         throw new ContractRevert(reasonOf(write, result));
     }
 
-    /** Returns the reason with which a failed write would revert as a call of its own. */
+    /** Returns the reason with which a write would revert as a call of its own, for {@link OtherVersion} and {@link OtherOwner}. */
     @Experimental
     public static Reason reasonOf(Write write, WriteResult failure) {
         return failure instanceof OtherVersion other
@@ -416,15 +442,41 @@ public final class KeyValueContract extends RecordContract {
         long before = versions.get(context, new Name(store)).orElse(ABSENT);
         long last = before;
         List<WriteResult> results = new ArrayList<>(writes.size());
+        KeyedWrites keyed = KeyedWrites.of(context, codec());
         for (Write write : writes) {
-            WriteResult result = apply(context, new Key(store, write.key()), write, last + 1);
+            Key key = new Key(store, write.key());
+            WriteResult result = write.idempotencyKey().isPresent()
+                    ? applyOnce(context, key, write, last + 1, keyed)
+                    : apply(context, key, write, last + 1);
             last += isChange(result) ? 1 : 0;
             results.add(result);
         }
+        keyed.finish();
         if (last != before) {
             versions.put(context, new Name(store), last);
         }
         return results;
+    }
+
+    private WriteResult applyOnce(CallContext context, Key key, Write write, long version, KeyedWrites keyed) {
+        String idempotencyKey = write.idempotencyKey().orElseThrow();
+        Optional<Put> put =
+                write.content().map(content -> new Put(key.store(), key.key(), content, write.expectedVersion()));
+        Delete delete = new Delete(key.store(), key.key(), write.expectedVersion());
+        Optional<WriteResult> earlier = put.isPresent()
+                ? keyed.find(idempotencyKey, put.get()).map(first -> repeatOf(first, RepeatedPut::new))
+                : keyed.find(idempotencyKey, delete).map(first -> repeatOf(first, RepeatedDelete::new));
+        WriteResult result = earlier.orElseGet(() -> apply(context, key, write, version));
+        if (result instanceof Written written && put.isPresent()) {
+            keyed.add(idempotencyKey, put.get(), written.version());
+        } else if (result instanceof Written) {
+            keyed.add(idempotencyKey, delete, isChange(result));
+        }
+        return result;
+    }
+
+    private static <R> WriteResult repeatOf(KeyedWrites.FirstWrite<R> first, Function<R, WriteResult> repeat) {
+        return first.result().map(repeat).orElseGet(KeyReused::new);
     }
 
     /** The version is checked first, so that the loser of a race for a new key learns that it has lost, whoever has won. */

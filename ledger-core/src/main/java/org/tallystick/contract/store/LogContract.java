@@ -4,6 +4,7 @@ import static org.tallystick.contract.store.StoreRecords.MAX_NAME;
 import static org.tallystick.contract.store.StoreRecords.NONCE_SIZE;
 import static org.tallystick.contract.store.StoreRecords.requireName;
 import static org.tallystick.contract.store.StoreRecords.requireNotNegative;
+import static org.tallystick.model.Transaction.MAX_IDEMPOTENCY_KEY;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
+import org.tallystick.model.Transaction;
 import org.tallystick.support.Experimental;
 
 /**
@@ -76,8 +78,8 @@ public final class LogContract extends RecordContract {
     }
 
     /**
-     * Appends entries in order, as one segment. An entry whose condition fails is skipped, and the
-     * others are still appended. {@link org.tallystick.api.AppendOnlyLog} creates these calls by itself.
+     * Appends entries in order, as one segment. An entry whose condition fails or whose idempotency key has been used is left
+     * out, and the others are still appended. {@link org.tallystick.api.AppendOnlyLog} creates these calls by itself.
      *
      * @param entries 1 to {@link #MAX_BATCH_SIZE}, with at most {@link StoreRecords#MAX_BATCH_BYTES} of content in total
      * @param nonce {@link StoreRecords#NONCE_SIZE} new random bytes. They salt the entries: whoever can guess them can use the
@@ -104,24 +106,56 @@ public final class LogContract extends RecordContract {
         }
     }
 
-    /** An entry of an {@link AppendAll}; see {@link Append}. */
+    /**
+     * An entry of an {@link AppendAll}; see {@link Append}.
+     *
+     * @param idempotencyKey has the same effect as in a transaction with that {@link Append}
+     */
     @Experimental
-    public record NewEntry(Content content, Optional<Long> expectedIndex) {
-        /** Checks the index. */
+    public record NewEntry(
+            Content content,
+            Optional<Long> expectedIndex,
+            Optional<@MaxBytes(MAX_IDEMPOTENCY_KEY) String> idempotencyKey) {
+        /** Checks the index and the key. */
         public NewEntry {
             requireNotNegative("an index", expectedIndex.orElse(0L));
+            idempotencyKey.ifPresent(Transaction::requireIdempotencyKey);
+        }
+
+        /** An entry without an idempotency key. */
+        public NewEntry(Content content, Optional<Long> expectedIndex) {
+            this(content, expectedIndex, Optional.empty());
+        }
+
+        private Append asCall(String log) {
+            return new Append(log, content, expectedIndex);
         }
     }
 
     /**
-     * The result of an {@link AppendAll}. The other entries have consecutive indexes.
+     * The result of an {@link AppendAll}. Positions in the call count from 0, and ascend. The entries that no list names were
+     * appended with consecutive indexes.
      *
      * @param first the size of the log before the call, and so the index of the first entry that it appended
-     * @param skipped the positions in the call, from 0 and ascending, of the entries whose condition has failed
+     * @param skipped the positions of the entries whose condition has failed
+     * @param repeated the entries that had already been appended with their idempotency key
+     * @param keyReused the positions of the entries whose idempotency key another call has used
      */
     @Experimental
     public record Indexes(
-            long first, @MaxItems(MAX_BATCH_SIZE) List<Integer> skipped) {}
+            long first,
+            @MaxItems(MAX_BATCH_SIZE) List<Integer> skipped,
+            @MaxItems(MAX_BATCH_SIZE) List<RepeatedEntry> repeated,
+            @MaxItems(MAX_BATCH_SIZE) List<Integer> keyReused) {}
+
+    /**
+     * An entry of an {@link AppendAll} that the log already has.
+     *
+     * @param position in the call
+     * @param index in the log
+     */
+    @Experimental
+    public record RepeatedEntry(int position, long index) {}
 
     /** Allows an account to append, or revokes that. For the owner. */
     @Label(in = "en", value = "Account {account} {allowed} append to the log {log}.")
@@ -346,21 +380,32 @@ public final class LogContract extends RecordContract {
         access.requireWriterIfExists(context, call.log());
         batchOrder.advance(context, call.log(), call.nonce(), call.after());
         Size size = sizeOf(context, call.log());
+        KeyedWrites keyed = KeyedWrites.of(context, codec());
         List<Content> contents = new ArrayList<>();
-        List<Integer> skipped = new ArrayList<>();
-        for (NewEntry entry : call.entries()) {
+        Indexes result = new Indexes(size.entries(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        for (int position = 0; position < call.entries().size(); position++) {
+            NewEntry entry = call.entries().get(position);
             long index = size.entries() + contents.size();
-            if (entry.expectedIndex().orElse(index) == index) {
-                contents.add(entry.content());
+            Optional<KeyedWrites.FirstWrite<Long>> first =
+                    entry.idempotencyKey().flatMap(key -> keyed.find(key, entry.asCall(call.log())));
+            if (first.isPresent() && first.get().result().isPresent()) {
+                result.repeated()
+                        .add(new RepeatedEntry(position, first.get().result().get()));
+            } else if (first.isPresent()) {
+                result.keyReused().add(position);
+            } else if (entry.expectedIndex().orElse(index) != index) {
+                result.skipped().add(position);
             } else {
-                skipped.add(contents.size() + skipped.size());
+                contents.add(entry.content());
+                entry.idempotencyKey().ifPresent(key -> keyed.add(key, entry.asCall(call.log()), index));
             }
         }
+        keyed.finish();
         if (!contents.isEmpty()) {
             access.requireWriter(context, call.log());
             addSegment(context, call.log(), size, new Entries(contents, call.nonce()));
         }
-        return new Indexes(size.entries(), skipped);
+        return result;
     }
 
     private void addSegment(CallContext context, String log, Size before, Entries added) {

@@ -21,6 +21,8 @@ final class StoreLabels {
             bytes = bytes
             content = inhoud
             expected = verwacht
+            idempotencyKey = idempotentiesleutel
+            keyReused = idempotentiesleutel al gebruikt
             limit = maximum
             name = naam
             next = volgende
@@ -62,7 +64,9 @@ final class StoreLabels {
             logs = logboeken
             number = volgnummer
             pathTo = pad naar een regel
+            position = plaats in de reeks
             read = regels lezen
+            repeated = herhaald
             root = wortel
             salt = zout
             segment = segment
@@ -89,6 +93,7 @@ final class StoreLabels {
             after = na
             delete = verwijderen
             entries = sleutels en waarden
+            existed = bestond
             expectedVersion = verwachte versie
             get = een sleutel opzoeken
             key = sleutel
@@ -99,6 +104,8 @@ final class StoreLabels {
             otherOwner = andere eigenaar
             otherVersion = andere versie
             put = schrijven
+            repeatedDelete = al verwijderd
+            repeatedPut = al geschreven
             results = resultaten
             setKeyOwner = sleutel overdragen
             store = opslag

@@ -77,6 +77,7 @@ public final class GenesisJson {
     private static final String SETTINGS = "engine_settings";
     private static final String POWER = "power";
     private static final String TIME_ZONE = "time_zone";
+    private static final String KEY_LIFETIME = "idempotency_key_lifetime_ms";
 
     private static final String PEERS = "peers";
     private static final Pattern ADDRESS =
@@ -226,7 +227,9 @@ public final class GenesisJson {
     private static Parameters parameters(JsonNode object) throws MalformedException {
         JsonNode settings = object.members().get(SETTINGS); // optional
         JsonNode zone = object.members().get(TIME_ZONE); // optional
+        JsonNode keyLifetime = object.members().get(KEY_LIFETIME); // optional
         Set<String> names = settings == null ? PARAMETERS : with(PARAMETERS, SETTINGS);
+        names = keyLifetime == null ? names : with(names, KEY_LIFETIME);
         Map<String, JsonNode> in = object.object(zone == null ? names : with(names, TIME_ZONE));
         Parameters parameters = object.create(() -> new Parameters(
                 in.get("protocol").natural(),
@@ -240,7 +243,10 @@ public final class GenesisJson {
                 in.get("max_view_timeout_ms").natural(),
                 in.get("heartbeat_ms").natural(),
                 Bytes.EMPTY,
-                zone == null ? Parameters.DEFAULT.timeZone() : zone.text()));
+                zone == null ? Parameters.DEFAULT.timeZone() : zone.text(),
+                keyLifetime == null
+                        ? Parameters.DEFAULT.idempotencyKeyLifetimeMs()
+                        : keyLifetime.number(0, Long.MAX_VALUE)));
         return settings == null
                 ? parameters
                 : settings.create(() -> parameters.toBuilder()

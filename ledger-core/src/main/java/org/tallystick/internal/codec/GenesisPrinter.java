@@ -110,6 +110,9 @@ final class GenesisPrinter {
         if (!parameters.timeZone().equals(Parameters.DEFAULT.timeZone())) {
             all.put("time_zone", parameters.timeZone());
         }
+        if (parameters.idempotencyKeyLifetimeMs() != Parameters.DEFAULT.idempotencyKeyLifetimeMs()) {
+            all.put("idempotency_key_lifetime_ms", parameters.idempotencyKeyLifetimeMs());
+        }
         if (parameters.engineSettings().size() > 0) {
             all.put("engine_settings", parameters.engineSettings().toHex());
         }

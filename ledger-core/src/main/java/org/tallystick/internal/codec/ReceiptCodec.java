@@ -36,6 +36,7 @@ public final class ReceiptCodec {
     private static final int REVERTED = 2;
     private static final int FAILED = 3;
     private static final int REVERTED_IN_BATCH = 4;
+    private static final int REPEATED = 5;
     private static final int MAX_NAME = 64;
 
     private ReceiptCodec() {}
@@ -91,6 +92,8 @@ public final class ReceiptCodec {
     private static void writeOutcome(Outcome outcome, CanonicalWriter out) {
         if (outcome instanceof Outcome.Succeeded succeeded) {
             out.u8(SUCCEEDED).bytes16(succeeded.result());
+        } else if (outcome instanceof Outcome.Repeated repeated) {
+            out.u8(REPEATED).bytes16(repeated.result()).hash(repeated.firstTransactionId());
         } else if (outcome instanceof Outcome.Reverted rejected) {
             out.u8(rejected.call().isPresent() ? REVERTED_IN_BATCH : REVERTED)
                     .text(rejected.contract().name())
@@ -136,8 +139,10 @@ public final class ReceiptCodec {
                         in.text("revert code", Outcome.MAX_CODE),
                         in.bytes16("revert values", Outcome.MAX_VALUES),
                         tag == REVERTED ? OptionalInt.empty() : OptionalInt.of(in.u8("call that reverted")));
+            case REPEATED ->
+                new Outcome.Repeated(in.bytes16("result", Outcome.MAX_RESULT), in.hash("first transaction"));
             case FAILED -> new Outcome.Failed(cause(in.u8("cause of failure")));
-            default -> throw new MalformedException("outcome " + tag + " is not known; 1 to 4 are");
+            default -> throw new MalformedException("outcome " + tag + " is not known; 1 to 5 are");
         };
     }
 

@@ -39,6 +39,9 @@ public interface SystemContext extends CallContext, ApprovalContext {
     /** Reverts if an emergency stop has paused a call of this contract. A call that does the work of others checks those. */
     void requireRunning(Object call) throws ContractRevert;
 
+    /** Returns the sender's idempotency keys, for a call that does the work of several with a key each. */
+    IdempotencyKeys idempotencyKeys();
+
     /** Replaces the keys of an account; for {@code AccountsContract}. */
     void setAccount(AccountId account, AccountRecord keys);
 

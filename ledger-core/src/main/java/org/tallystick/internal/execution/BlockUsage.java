@@ -3,6 +3,7 @@ package org.tallystick.internal.execution;
 import java.util.Optional;
 import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.model.ContractEvent;
+import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.Receipt;
@@ -72,6 +73,8 @@ public final class BlockUsage {
         long size = RECEIPT_OVERHEAD;
         if (receipt.outcome() instanceof Outcome.Succeeded succeeded) {
             size += succeeded.result().size();
+        } else if (receipt.outcome() instanceof Outcome.Repeated repeated) {
+            size += repeated.result().size() + Hash.SIZE;
         } else if (receipt.outcome() instanceof Outcome.Reverted) {
             size += Outcome.MAX_CODE + Outcome.MAX_VALUES;
         }

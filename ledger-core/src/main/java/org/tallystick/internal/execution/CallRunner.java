@@ -8,6 +8,7 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.internal.contract.IdempotencyKeys;
 import org.tallystick.internal.limiter.ExecutionLimitError;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -16,6 +17,7 @@ import org.tallystick.model.Outcome;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.SafeText;
 import org.tallystick.model.SignedTransaction;
+import org.tallystick.model.Transaction;
 
 /**
  * Runs a transaction's call, and translates what the contract throws into an {@link Outcome}. Exceptions are deterministic, and
@@ -47,7 +49,7 @@ final class CallRunner {
         Outcome outcome;
         try {
             billEnvelope(signed, meter);
-            outcome = new Outcome.Succeeded(invoke(contract.get(), signed.body().call(), context, meter, knownSteps));
+            outcome = invokeOnce(contract.get(), signed.body(), context, meter, knownSteps);
         } catch (Throwable thrown) { // includes checked exceptions, which not every compiler enforces
             lastThrown = thrown;
             outcome = outcomeOf(thrown, signed.body().contract(), context, meter);
@@ -65,6 +67,34 @@ final class CallRunner {
         for (int i = 1; billsExtraSignatures && i < signed.signatures().size(); i++) {
             meter.verification(0);
         }
+    }
+
+    /** The record of an idempotency key is part of the call's changes, so only a success uses the key up. */
+    private static Outcome invokeOnce(
+            Contract<?> contract,
+            Transaction body,
+            ContractCallContext context,
+            ResourceMeter meter,
+            OptionalLong knownSteps)
+            throws ContractRevert {
+        if (body.idempotencyKey().isEmpty()) {
+            return new Outcome.Succeeded(invoke(contract, body.call(), context, meter, knownSteps));
+        }
+        String key = body.idempotencyKey().get();
+        IdempotencyKeys keys = context.idempotencyKeysForLedger();
+        Optional<IdempotencyKeys.FirstUse> first = keys.find(key, body.call());
+        if (first.isPresent() && first.get().isSameCall()) {
+            return first.get().repeat();
+        } else if (first.isPresent()) {
+            throw new ContractRevert(
+                    Outcome.IDEMPOTENCY_KEY_REUSED,
+                    "transaction " + first.get().repeat().firstTransactionId()
+                            + " has used this idempotency key for another call; give each write its own key");
+        }
+        Outcome.Succeeded outcome = new Outcome.Succeeded(invoke(contract, body.call(), context, meter, knownSteps));
+        keys.add(key, body.call(), outcome.result());
+        keys.scheduleRemoval();
+        return outcome;
     }
 
     private static Bytes invoke(

@@ -31,6 +31,7 @@ import org.tallystick.contract.group.Group;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.internal.contract.Decision;
+import org.tallystick.internal.contract.IdempotencyKeys;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.execution.SystemContract.Privilege;
 import org.tallystick.internal.governance.GatekeeperRevocations;
@@ -343,6 +344,16 @@ final class ContractCallContext implements SystemContext, BridgeContext {
     @Override
     public void requireRunning(Object call) throws ContractRevert {
         contracts.requireRunning(contract, call, timestamp(), this::read);
+    }
+
+    @Override
+    public IdempotencyKeys idempotencyKeys() {
+        require(BuiltInContracts.isBuiltIn(contract), "only built-in contracts may use idempotency keys");
+        return idempotencyKeysForLedger();
+    }
+
+    IdempotencyKeys idempotencyKeysForLedger() {
+        return new MeteredIdempotencyKeys(this, contract, new IdempotencyTable(state, this::read), meter);
     }
 
     @Override

@@ -151,6 +151,7 @@ public final class Execution {
         BlockState parent = block.parent();
         chargingPolicy.endBlock();
         if (!receipts.isEmpty()) {
+            new IdempotencyTable(block.state()).removeExpired(block.timestamp());
             salts.renewSubtrees(block.state(), hasher);
         }
         ReleaseActivation.apply(parent, block.state(), block.timestamp());

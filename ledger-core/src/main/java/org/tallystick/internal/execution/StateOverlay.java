@@ -84,12 +84,17 @@ public final class StateOverlay implements StateReads {
         return size;
     }
 
-    /** Returns the net growth of the underlying state in bytes, measured as in {@link #sizeInBytes}; negative if it shrinks. */
+    /**
+     * Returns the net growth of the underlying state in bytes, measured as in {@link #sizeInBytes}; negative if it shrinks. Records
+     * of idempotency keys do not count, since they expire.
+     */
     public long growth() {
         long growth = 0;
         for (Map.Entry<HashedKey, Optional<Bytes>> change : changes.entrySet()) {
             HashedKey key = change.getKey();
-            growth += sizeOf(key, change.getValue().orElse(null)) - sizeOf(key, below.get(key));
+            if (!IdempotencyTable.contains(key.key())) {
+                growth += sizeOf(key, change.getValue().orElse(null)) - sizeOf(key, below.get(key));
+            }
         }
         return growth;
     }

@@ -13,7 +13,7 @@ final class QueuedWrite {
     /** The call that this write is if it travels alone. */
     final Call<?> call;
 
-    /** The size of that call's encoding. */
+    /** The size of that call's encoding, with its idempotency key. */
     final int bytes;
 
     /** In Unix milliseconds. */

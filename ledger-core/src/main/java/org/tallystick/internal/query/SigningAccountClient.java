@@ -47,7 +47,8 @@ public record SigningAccountClient(
         AccountId id,
         List<Signer> signers,
         Optional<FeePolicy> fees,
-        Duration validity)
+        Duration validity,
+        Optional<String> idempotencyKey)
         implements AccountClient {
     private static final Duration DEFAULT_VALIDITY = Duration.ofSeconds(60);
     private static final Duration RETRY_DELAY = Duration.ofMillis(500);
@@ -69,7 +70,7 @@ public record SigningAccountClient(
             AccountId id,
             List<Signer> signers,
             Optional<FeePolicy> fees) {
-        this(backend, lanes, retryDelays, id, signers, fees, DEFAULT_VALIDITY);
+        this(backend, lanes, retryDelays, id, signers, fees, DEFAULT_VALIDITY, Optional.empty());
     }
 
     /** Creates a client for a ledger without an economy. */
@@ -94,12 +95,22 @@ public record SigningAccountClient(
     }
 
     private AccountClient paying(UnaryOperator<FeePolicy> change) {
-        return new SigningAccountClient(backend, lanes, retryDelays, id, signers, fees.map(change), validity);
+        return new SigningAccountClient(
+                backend, lanes, retryDelays, id, signers, fees.map(change), validity, idempotencyKey);
     }
 
     @Override
     public AccountClient withValidity(Duration other) {
-        return new SigningAccountClient(backend, lanes, retryDelays, id, signers, fees, other);
+        return new SigningAccountClient(backend, lanes, retryDelays, id, signers, fees, other, idempotencyKey);
+    }
+
+    @Override
+    public AccountClient withIdempotencyKey(String key) {
+        return withKey(Optional.of(Transaction.requireIdempotencyKey(key)));
+    }
+
+    SigningAccountClient withKey(Optional<String> key) {
+        return new SigningAccountClient(backend, lanes, retryDelays, id, signers, fees, validity, key);
     }
 
     @Override
@@ -122,6 +133,10 @@ public record SigningAccountClient(
 
     @Override
     public <R> CompletableFuture<List<CallOutcome<R>>> callInOrderForOutcomes(List<? extends Call<R>> calls) {
+        if (idempotencyKey.isPresent() && calls.size() > 1) {
+            throw new IllegalArgumentException(
+                    "an idempotency key names one call; send each with its own key, or all as a CallBatch");
+        }
         return callInOrder(List.copyOf(calls), new ArrayList<>());
     }
 
@@ -155,7 +170,8 @@ public record SigningAccountClient(
         if (!contract.equals(LogContract.ID) && !contract.equals(KeyValueContract.ID)) {
             throw new IllegalArgumentException("only calls of log and kv can be queued; use call for " + contract);
         }
-        QueuedWrite write = new QueuedWrite(this, call, encode(call).size(), lanes.validUntil(validity));
+        int keyBytes = idempotencyKey.map(key -> Short.BYTES + key.length()).orElse(0);
+        QueuedWrite write = new QueuedWrite(this, call, encode(call).size() + keyBytes, lanes.validUntil(validity));
         return (CompletableFuture<R>) lanes.writeQueues().add(new WriteQueues.Key(id, contract, name), write);
     }
 
@@ -211,7 +227,7 @@ public record SigningAccountClient(
                     : submitted.thenApply(result -> {
                         results.add(new CallOutcome<>(result, call, backend.codecs()));
                         return result instanceof SubmitResult.Final done
-                                && done.receipt().succeeded();
+                                && done.receipt().outcome().returnValue().isPresent();
                     }));
         }
         return soFar;
@@ -279,12 +295,19 @@ public record SigningAccountClient(
                 .validUntil(Instant.ofEpochMilli(validUntil))
                 .call(contract, call)
                 .resourceLimit(maxLimit);
+        idempotencyKey.ifPresent(body::idempotencyKey);
         if (quote.isEmpty()) {
             return lanes.sign(body.build(), signers);
         }
         Fee.Quote varied =
                 quote.get().withResourceLimit(lanes.randomLimitAbove(quote.get().resourceLimit()));
-        return fees.orElseThrow().sign(body, varied, maxLimit, signers, lanes);
+        return fees.orElseThrow()
+                .sign(
+                        body,
+                        idempotencyKey.isPresent() ? varied.withIdempotencyKey(maxLimit) : varied,
+                        maxLimit,
+                        signers,
+                        lanes);
     }
 
     private CompletableFuture<SubmitResult> call(ContractId contract, Bytes call, long validUntil) {

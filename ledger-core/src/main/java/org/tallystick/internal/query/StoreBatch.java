@@ -1,12 +1,16 @@
 package org.tallystick.internal.query;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.tallystick.api.CallOutcome;
 import org.tallystick.api.ContractCodecs;
 import org.tallystick.api.RevertedException;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.KeyValueContract.Delete;
@@ -25,6 +29,7 @@ import org.tallystick.contract.store.LogContract.NewEntry;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 
 /**
@@ -65,15 +70,28 @@ record StoreBatch(List<QueuedWrite> writes, Call<?> call, boolean isCombined) {
 
     private static NewEntry entryOf(QueuedWrite write) {
         Append append = (Append) write.call;
-        return new NewEntry(append.content(), append.expectedIndex());
+        return new NewEntry(append.content(), append.expectedIndex(), write.client.idempotencyKey());
     }
 
     private static Write writeOf(QueuedWrite write) {
         if (write.call instanceof Put put) {
-            return new Write(put.key(), Optional.of(put.content()), put.expectedVersion());
+            return new Write(
+                    put.key(), Optional.of(put.content()), put.expectedVersion(), write.client.idempotencyKey());
         }
         Delete delete = (Delete) write.call;
-        return new Write(delete.key(), Optional.empty(), delete.expectedVersion());
+        return new Write(delete.key(), Optional.empty(), delete.expectedVersion(), write.client.idempotencyKey());
+    }
+
+    /** Returns the client that signs the transaction. In a combined call, each write has its own idempotency key. */
+    SigningAccountClient client() {
+        SigningAccountClient first = writes.get(0).client;
+        return isCombined ? first.withKey(Optional.empty()) : first;
+    }
+
+    boolean mayContainRepeats() {
+        return isCombined
+                && writes.stream()
+                        .anyMatch(write -> write.client.idempotencyKey().isPresent());
     }
 
     /** @param transaction null if none can execute these writes any more */
@@ -103,9 +121,15 @@ record StoreBatch(List<QueuedWrite> writes, Call<?> call, boolean isCombined) {
 
     private void completeAppends(Indexes indexes, Receipt receipt, ContractCodecs codecs) {
         long next = indexes.first();
+        Map<Integer, Long> repeated = new HashMap<>();
+        indexes.repeated().forEach(entry -> repeated.put(entry.position(), entry.index()));
         for (int i = 0; i < writes.size(); i++) {
             QueuedWrite write = writes.get(i);
-            if (indexes.skipped().contains(i)) {
+            if (repeated.containsKey(i)) {
+                write.result.complete(repeated.get(i));
+            } else if (indexes.keyReused().contains(i)) {
+                revertForKey(write, receipt, codecs);
+            } else if (indexes.skipped().contains(i)) {
                 Append append = (Append) write.call;
                 long expected = append.expectedIndex().orElseThrow();
                 revert(write, new IndexMismatch(append.log(), expected, next), receipt, codecs);
@@ -122,7 +146,14 @@ record StoreBatch(List<QueuedWrite> writes, Call<?> call, boolean isCombined) {
         }
         for (int i = 0; i < writes.size(); i++) {
             QueuedWrite write = writes.get(i);
-            if (!(results.get(i) instanceof Written written)) {
+            if (results.get(i) instanceof KeyValueContract.RepeatedPut put && write.call instanceof Put) {
+                write.result.complete(put.version());
+            } else if (results.get(i) instanceof KeyValueContract.RepeatedDelete delete
+                    && write.call instanceof Delete) {
+                write.result.complete(delete.existed());
+            } else if (results.get(i) instanceof KeyValueContract.KeyReused) {
+                revertForKey(write, receipt, codecs);
+            } else if (!(results.get(i) instanceof Written written)) {
                 revert(write, KeyValueContract.reasonOf(writeOf(write), results.get(i)), receipt, codecs);
             } else if (write.call instanceof Put) {
                 write.result.complete(written.version());
@@ -132,7 +163,18 @@ record StoreBatch(List<QueuedWrite> writes, Call<?> call, boolean isCombined) {
         }
     }
 
-    private void revert(QueuedWrite write, Reason reason, Receipt receipt, ContractCodecs codecs) {
-        write.result.completeExceptionally(RevertedException.ofBatchedWrite(reason, receipt, codecs));
+    private static void revert(QueuedWrite write, Reason reason, Receipt receipt, ContractCodecs codecs) {
+        ContractCodec codec = codecs.codec(write.call.getClass());
+        write.result.completeExceptionally(
+                RevertedException.ofBatchedWrite(codec.reverted(reason), codec, receipt, codecs));
+    }
+
+    private static void revertForKey(QueuedWrite write, Receipt receipt, ContractCodecs codecs) {
+        ContractCodec codec = codecs.codec(write.call.getClass());
+        ContractRevert revert = new ContractRevert(
+                Outcome.IDEMPOTENCY_KEY_REUSED,
+                "another call has used this idempotency key; give each write its own key");
+        Outcome.Reverted reverted = new Outcome.Reverted(codec.id(), revert.code(), revert.values());
+        write.result.completeExceptionally(RevertedException.ofBatchedWrite(reverted, codec, receipt, codecs));
     }
 }

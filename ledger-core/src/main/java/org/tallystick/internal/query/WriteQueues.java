@@ -168,7 +168,7 @@ final class WriteQueues {
     private void send(Key key, List<List<QueuedWrite>> groups, CompletableFuture<Void> ended) {
         var unused = CompletableFuture.completedFuture(groups)
                 .thenCompose(all -> {
-                    WriteRound round = new WriteRound(all.get(0).get(0).client, batchesOf(all));
+                    WriteRound round = new WriteRound(batchesOf(all));
                     return round.send(pinOf(key)).whenComplete((result, failure) -> updatePin(key, round, result));
                 })
                 .whenComplete((result, failure) -> {
@@ -267,7 +267,7 @@ final class WriteQueues {
         queue.hasFailed = result.status() != WriteRound.Status.SUCCEEDED;
         if (result.status() == WriteRound.Status.SUCCEEDED) {
             queue.maxBatchSize = Math.min(queue.maxBatchSize + 1, Short.MAX_VALUE);
-        } else if (result.status() == WriteRound.Status.TOO_LARGE) {
+        } else if (result.status() == WriteRound.Status.SPLIT) {
             queue.maxBatchSize = Math.max(1, firstBatchSize / 2);
         } else if (result.status() == WriteRound.Status.UNKNOWN) {
             failAll(

@@ -30,7 +30,7 @@ final class WriteRound {
         /** A batch has not succeeded. */
         FAILED,
         /** A batch has failed for a reason that a smaller one may avoid. */
-        TOO_LARGE,
+        SPLIT,
         /** The outcome of a batch is still unknown after its expiry. */
         UNKNOWN
     }
@@ -44,8 +44,8 @@ final class WriteRound {
     private List<CompletableFuture<SubmitResult>> outcomes;
     private boolean wasDropped;
 
-    WriteRound(SigningAccountClient client, List<StoreBatch> batches) {
-        this.client = client;
+    WriteRound(List<StoreBatch> batches) {
+        this.client = batches.get(0).client();
         this.batches = batches;
     }
 
@@ -69,8 +69,8 @@ final class WriteRound {
     }
 
     private Result notSigned(Throwable failure) {
-        if (failure instanceof SubmitException rejected && isTooLarge(0, rejected.result())) {
-            return resendFrom(0, Status.TOO_LARGE);
+        if (failure instanceof SubmitException rejected && needsSplitting(0, rejected.result())) {
+            return resendFrom(0, Status.SPLIT);
         }
         batches.get(0).fail(failure);
         return resendFrom(1, Status.FAILED);
@@ -155,13 +155,13 @@ final class WriteRound {
     }
 
     private boolean causesResend(int position, SubmitResult failure) {
-        return position + 1 < batches.size() || isTooLarge(position, failure) || isOutOfOrder(position, failure);
+        return position + 1 < batches.size() || needsSplitting(position, failure) || isOutOfOrder(position, failure);
     }
 
     private CompletableFuture<Result> onFailure(int position, SubmitResult outcome) {
         wasDropped = outcome instanceof SubmitResult.Dropped;
-        if (isTooLarge(position, outcome)) {
-            return CompletableFuture.completedFuture(resendFrom(position, Status.TOO_LARGE));
+        if (needsSplitting(position, outcome)) {
+            return CompletableFuture.completedFuture(resendFrom(position, Status.SPLIT));
         } else if (isOutOfOrder(position, outcome)) {
             return CompletableFuture.completedFuture(resendFrom(position, Status.FAILED));
         }
@@ -213,7 +213,8 @@ final class WriteRound {
     }
 
     private static boolean hasSucceeded(SubmitResult outcome) {
-        return outcome instanceof SubmitResult.Final done && done.receipt().succeeded();
+        return outcome instanceof SubmitResult.Final done
+                && done.receipt().outcome().returnValue().isPresent();
     }
 
     /** Another process of the same account has written between this batch and its predecessor. */
@@ -222,6 +223,16 @@ final class WriteRound {
                 && outcome instanceof SubmitResult.Final done
                 && done.receipt().outcome() instanceof Outcome.Reverted reverted
                 && reverted.code().equals(StoreRecords.OutOfOrder.class.getSimpleName());
+    }
+
+    /** Whether one of a batch's writes may succeed alone. A repeat does even if the log or store now refuses new writes. */
+    private boolean needsSplitting(int position, SubmitResult outcome) {
+        boolean hasReverted =
+                outcome instanceof SubmitResult.Final done && done.receipt().outcome() instanceof Outcome.Reverted;
+        return isTooLarge(position, outcome)
+                || (hasReverted
+                        && !isOutOfOrder(position, outcome)
+                        && batches.get(position).mayContainRepeats());
     }
 
     /** Whether a batch has exceeded a limit that one of its writes alone may meet. */

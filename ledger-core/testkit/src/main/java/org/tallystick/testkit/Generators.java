@@ -161,7 +161,9 @@ public final class Generators {
                 contract(),
                 bytes(between(0, 300)),
                 between(1, Long.MAX_VALUE),
-                list(random.nextInt(8) == 0 ? Transaction.MAX_ATTACHMENTS : 3, this::hash));
+                list(random.nextInt(8) == 0 ? Transaction.MAX_ATTACHMENTS : 3, this::hash),
+                Optional.empty(),
+                random.nextInt(4) == 0 ? Optional.of(word(Transaction.MAX_IDEMPOTENCY_KEY)) : Optional.empty());
     }
 
     /** A transaction with invalid signatures. */
@@ -187,7 +189,7 @@ public final class Generators {
 
     /** An execution outcome. */
     public Outcome outcome() {
-        return switch (random.nextInt(3)) {
+        return switch (random.nextInt(4)) {
             case 0 -> new Outcome.Succeeded(bytes(between(0, random.nextInt(8) == 0 ? Outcome.MAX_RESULT : 64)));
             case 1 ->
                 new Outcome.Reverted(
@@ -195,6 +197,7 @@ public final class Generators {
                         word(Outcome.MAX_CODE),
                         bytes(between(0, Outcome.MAX_VALUES)),
                         random.nextBoolean() ? OptionalInt.empty() : OptionalInt.of(random.nextInt(256)));
+            case 2 -> new Outcome.Repeated(bytes(between(0, 64)), hash());
             default -> new Outcome.Failed(Outcome.Cause.values()[random.nextInt(Outcome.Cause.values().length)]);
         };
     }
@@ -284,7 +287,8 @@ public final class Generators {
                 between(viewTimeout, 60_000),
                 between(0, 86_400_000),
                 bytes(between(0, 1) * between(0, 40)),
-                viewTimeout % 2 == 0 ? Parameters.DEFAULT.timeZone() : "CET-1CEST,M3.5.0,M10.5.0/3");
+                viewTimeout % 2 == 0 ? Parameters.DEFAULT.timeZone() : "CET-1CEST,M3.5.0,M10.5.0/3",
+                viewTimeout % 3 == 0 ? 60_000L * viewTimeout : Parameters.DEFAULT.idempotencyKeyLifetimeMs());
     }
 
     /** A set of 1 to {@code max} validators. */

@@ -356,4 +356,21 @@ class StoresTest {
         assertThatThrownBy(() -> KeyValueProof.read("config", "absent", file))
                 .hasMessageContaining("not about key \"absent\"");
     }
+
+    @Test
+    void aRepeatInABatchReturnsItsResultAfterItsWriterWasRevoked() {
+        log.allow(bob.id()).join();
+        AppendOnlyLog ofBob = log.as(bob);
+        List<String> keys = List.of("a", "b", "c");
+        keys.forEach(key -> ofBob.withIdempotencyKey(key).append(key).join());
+        log.revoke(bob.id()).join();
+
+        List<CompletableFuture<Long>> repeats = keys.stream()
+                .map(key -> ofBob.withIdempotencyKey(key).append(key))
+                .toList();
+        CompletableFuture<Long> first = ofBob.withIdempotencyKey("d").append("d");
+
+        assertThat(repeats).extracting(CompletableFuture::join).containsExactly(0L, 1L, 2L);
+        assertReverts(first, "NotAWriter");
+    }
 }

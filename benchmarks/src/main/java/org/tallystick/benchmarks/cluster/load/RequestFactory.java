@@ -81,7 +81,8 @@ public final class RequestFactory {
                 codec.encode(call),
                 RESOURCE_LIMIT,
                 List.of(),
-                fee);
+                fee,
+                Optional.empty());
         EncodedTransaction encoded = EncodedTransaction.of(
                 TransactionCodec.sign(body, List.of(slot.account().key())));
         return LoadRequest.write(

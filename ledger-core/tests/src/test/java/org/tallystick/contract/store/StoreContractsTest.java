@@ -92,7 +92,7 @@ class StoreContractsTest {
         Indexes indexes = harness.call(
                 alice, appendAll(List.of(entry("x", 0L), entry("b", 1L), entry("y", 1L), entry("c", null))));
 
-        assertThat(indexes).isEqualTo(new Indexes(1, List.of(0, 2)));
+        assertThat(indexes).isEqualTo(new Indexes(1, List.of(0, 2), List.of(), List.of()));
         assertThat(harness.events()).containsExactly(new LogContract.Appended("l", 1, 2, alice));
         assertThat(harness.query(new Read("l", 0, 9)).entries())
                 .extracting(LogEntry::text)

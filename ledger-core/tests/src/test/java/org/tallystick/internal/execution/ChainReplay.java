@@ -147,6 +147,8 @@ final class ChainReplay {
         String outcome = "succeeded";
         if (receipt.outcome() instanceof Outcome.Reverted reverted) {
             outcome = "reverted " + reverted.code();
+        } else if (receipt.outcome() instanceof Outcome.Repeated) {
+            outcome = "repeated";
         } else if (receipt.outcome() instanceof Outcome.Failed failed) {
             outcome = "failed " + failed.cause();
         }

@@ -121,6 +121,7 @@ final class ChainScripts {
         script.outcomes();
         script.privileges();
         script.fullBlock();
+        script.idempotencyKeys();
         return script.chain;
     }
 
@@ -191,6 +192,22 @@ final class ChainScripts {
             chain.send(chain.body(CLERK, put), "invalid WrongSigners", OUTSIDER);
             chain.send(chain.body(CLERK, put).fee(Fee.upTo(Amount.of(1))), "invalid NeedlessFee", CLERK);
         });
+    }
+
+    private void idempotencyKeys() {
+        chain.block(() -> {
+            sendWithKey("a", new Fail(Mode.REVERT), "reverted");
+            sendWithKey("a", new Put(88, 1), SUCCEEDED);
+            sendWithKey("a", new Put(88, 1), "repeated");
+            sendWithKey("a", new Put(88, 2), "reverted idempotency-key-reused");
+            sendWithKey("b", new Put(88, 2), SUCCEEDED);
+        });
+        chain.advance(Duration.ofDays(7));
+        sendWithKey("a", new Put(88, 2), SUCCEEDED); // its block removes the record of b
+    }
+
+    private void sendWithKey(String key, Call<?> call, String expected) {
+        chain.send(chain.body(CLERK, call).idempotencyKey(key), expected, CLERK);
     }
 
     private void outcomes() {

@@ -84,6 +84,7 @@ final class OpenChainScript {
         script.reservedCalls();
         script.exhaustedAllowance();
         script.staking();
+        script.repeatedCall();
         return script.chain;
     }
 
@@ -97,6 +98,12 @@ final class OpenChainScript {
 
     private Call<?> transfer(int to, long amount) {
         return new TokenContract.Transfer(asset, account(to), Amount.of(amount), Bytes.EMPTY);
+    }
+
+    private void repeatedCall() {
+        for (String expected : List.of(SUCCEEDED + ".*fee", "repeated.*fee")) {
+            chain.send(chain.body(CLERK, new Put(88, 1)).fee(OFFER).idempotencyKey("a"), expected, CLERK);
+        }
     }
 
     private void paidCalls() {

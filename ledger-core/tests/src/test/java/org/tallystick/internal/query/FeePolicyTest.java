@@ -78,6 +78,32 @@ class FeePolicyTest {
     }
 
     @Test
+    void aRepeatPaysItsOwnFeeAndTransfersNothing() {
+        // The offer has no margin for the tip, so it must cover the size of the key.
+        AccountClient once = ledger.account(ALICE).withTip(100).withIdempotencyKey("k".repeat(128));
+
+        long fees = once.call(TRANSFER)
+                        .join()
+                        .receipt()
+                        .fee()
+                        .orElseThrow()
+                        .amount()
+                        .units()
+                + once.call(TRANSFER)
+                        .join()
+                        .receipt()
+                        .fee()
+                        .orElseThrow()
+                        .amount()
+                        .units();
+
+        assertThat(ledger.query(new TokenContract.BalanceOf(TRANSFER.asset(), RICH))
+                        .join()
+                        .units())
+                .isEqualTo(1_000_000 - 1 - fees);
+    }
+
+    @Test
     void nothingIsSignedAboveTheLimitAndATipIsPaid() {
         AccountClient alice = ledger.account(ALICE).withFeeLimit(Amount.of(10_000));
 

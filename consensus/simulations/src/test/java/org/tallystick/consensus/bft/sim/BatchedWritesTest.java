@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,6 +67,49 @@ class BatchedWritesTest {
 
             assertThat(cluster.checks().violations()).as("seed %d", seed).isEmpty();
             check(readAll(cluster), hasFaults, seed);
+        }
+    }
+
+    /** As an outbox does, sends every write again until one attempt has reported success, on whichever node is up. */
+    @Test
+    void writesWithIdempotencyKeysTakeEffectExactlyOnce() {
+        for (long seed = 1; seed <= RunLength.of(2, 100); seed++) {
+            SimCluster cluster = cluster(seed);
+            SplittableRandom random = new SplittableRandom(seed);
+            Map<String, Set<Long>> reported = new TreeMap<>();
+            for (int step = 0; step < 40; step++) {
+                reported.put("row-" + step, new HashSet<>());
+                sendUnconfirmed(cluster, random.nextInt(NODES), reported);
+                if (random.nextInt(4) == 0) {
+                    injectFault(cluster, random);
+                }
+                cluster.run(random.nextLong(150 * MILLI));
+            }
+            heal(cluster);
+            cluster.run(90 * SECOND);
+            sendUnconfirmed(cluster, 0, reported);
+            cluster.run(10 * SECOND);
+
+            assertThat(cluster.checks().violations()).as("seed %d", seed).isEmpty();
+            assertThat(readAll(cluster))
+                    .as("seed %d", seed)
+                    .hasSameSizeAs(reported.keySet())
+                    .allSatisfy(entry -> assertThat(reported.get(entry.text())).containsExactly(entry.index()));
+        }
+    }
+
+    private static void sendUnconfirmed(SimCluster cluster, int node, Map<String, Set<Long>> reported) {
+        if (cluster.machine(node).isUp()) {
+            cluster.machine(node)
+                    .asApplication(ledger -> reported.forEach((row, indexes) -> {
+                        if (indexes.isEmpty()) {
+                            var unused = ledger.log("shared")
+                                    .as(ledger.account(SimCrypto.MOCK.account(1)))
+                                    .withIdempotencyKey(row)
+                                    .append(row)
+                                    .thenAccept(indexes::add);
+                        }
+                    }));
         }
     }
 

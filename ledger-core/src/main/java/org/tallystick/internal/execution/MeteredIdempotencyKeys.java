@@ -1,0 +1,79 @@
+package org.tallystick.internal.execution;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.contract.IdempotencyKeys;
+import org.tallystick.internal.contract.SystemContext;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Outcome;
+
+/** One call's access to the {@link IdempotencyTable}, billed like reads and writes of contract state. Not thread-safe. */
+final class MeteredIdempotencyKeys implements IdempotencyKeys {
+    private final SystemContext context;
+    private final ContractId contract;
+    private final IdempotencyTable table;
+    private final ResourceMeter meter;
+    private final List<Hash> added = new ArrayList<>();
+
+    MeteredIdempotencyKeys(SystemContext context, ContractId contract, IdempotencyTable table, ResourceMeter meter) {
+        this.context = context;
+        this.contract = contract;
+        this.table = table;
+        this.meter = meter;
+    }
+
+    @Override
+    public Optional<FirstUse> find(String key, Bytes call) {
+        Optional<IdempotencyRecord> found = table.get(idOf(key)).filter(record -> now() < record.expiresAt());
+        meter.read(key.length()
+                + call.size()
+                + found.map(record -> record.result().size()).orElse(0));
+        return found.map(record -> new FirstUse(
+                new Outcome.Repeated(record.result(), record.transactionId()),
+                record.callHash().equals(hashOf(call))));
+    }
+
+    @Override
+    public void add(String key, Bytes call, Bytes result) {
+        Bytes encoded = new IdempotencyRecord(expiry(), hashOf(call), context.transactionId(), result).encode();
+        meter.write(Hash.SIZE + encoded.size());
+        Hash id = idOf(key);
+        table.put(id, encoded);
+        added.add(id);
+    }
+
+    @Override
+    public void scheduleRemoval() {
+        if (!added.isEmpty()) {
+            meter.write(Hash.SIZE * added.size());
+            table.enqueue(expiry(), added);
+        }
+    }
+
+    private long now() {
+        return context.timestamp().toEpochMilli();
+    }
+
+    private long expiry() {
+        return now() + context.config().parameters().idempotencyKeyLifetimeMs();
+    }
+
+    private Hash idOf(String key) {
+        return Sha256.hash(new CanonicalWriter(Hash.SIZE + key.length())
+                .hash(context.sender().hash())
+                .raw(Bytes.utf8(key))
+                .toBytes());
+    }
+
+    private Hash hashOf(Bytes call) {
+        return Sha256.hash(new CanonicalWriter(Hash.SIZE + call.size())
+                .text(contract.name())
+                .raw(call)
+                .toBytes());
+    }
+}
