@@ -95,6 +95,22 @@ function unsignedPartOf(proof) {
   return { start: end - (HASH_SIZE + 4 + 4 * HASH_SIZE), end };
 }
 
+test('a call with an idempotency key runs once, and the proof of its repeat shows no effect', async () => {
+  const fields = { number: 88, validUntil: new Date('2077-01-01') };
+  const consent = await signStatement(client.chainId, await client.schema('grants'), 'Consent', fields, [family]);
+  const options = { idempotencyKey: 'consent-88' };
+
+  const first = await client.call('grants', 'Agree', { consent }, options);
+  const repeat = await client.call('grants', 'Agree', { consent }, options);
+
+  assert.deepEqual([repeat.status, repeat.receipt.result, repeat.receipt.repeatOf], ['REPEATED', '88', first.id]);
+  assert.equal((await client.proveTransaction(first.id)).status, 'SUCCEEDED');
+  assert.equal((await client.proveTransaction(repeat.id)).status, 'REPEATED');
+  await assert.rejects(client.callAll([{ contract: 'grants', name: 'Agree', value: { consent } }], options), {
+    reason: 'idempotency-key-reused',
+  });
+});
+
 test('no byte of a proof can change', async () => {
   const ofTransaction = await client.proveTransaction((await give(client, 1)).id);
   const ofRow = await client.proveRow('grants', 'given', 1);

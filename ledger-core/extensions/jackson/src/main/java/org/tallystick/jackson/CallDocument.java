@@ -59,11 +59,17 @@ record CallDocument(Optional<Hash> id, String status, Optional<String> detail, O
         List<CallEvent> events = call.events().stream()
                 .map(event -> new CallEvent(event.getClass().getSimpleName(), event))
                 .toList();
-        String unsuccessful = revert.isPresent() ? "REVERTED" : "FAILED";
         return new CallDocument(
                 Optional.of(receipt.transactionId()),
-                receipt.succeeded() ? "SUCCEEDED" : unsuccessful,
+                statusOf(receipt.outcome()),
                 detail,
                 Optional.of(new CallReceipt(receipt.height(), receipt.index(), result, revert, events)));
+    }
+
+    private static String statusOf(Outcome outcome) {
+        if (outcome.returnValue().isPresent()) {
+            return outcome instanceof Outcome.Repeated ? "REPEATED" : "SUCCEEDED";
+        }
+        return outcome instanceof Outcome.Reverted ? "REVERTED" : "FAILED";
     }
 }

@@ -250,6 +250,9 @@ final class ContractCommands {
         @CommandLine.Mixin
         private RunningNode.SigningOptions signing;
 
+        @CommandLine.Mixin
+        private RunningNode.IdempotencyOption idempotency;
+
         @CommandLine.ParentCommand
         private TallystickCli program;
 
@@ -308,8 +311,10 @@ final class ContractCommands {
         }
 
         private SubmitResult succeeded(RunningNode node, ContractId contract, Bytes call) {
-            SubmitResult result =
-                    signing.at(node).callForOutcome(contract, call).join();
+            SubmitResult result = idempotency
+                    .applyTo(signing.at(node))
+                    .callForOutcome(contract, call)
+                    .join();
             node.requireSuccess(result);
             return result;
         }

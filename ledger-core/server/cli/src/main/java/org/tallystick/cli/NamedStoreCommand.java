@@ -101,8 +101,12 @@ abstract class NamedStoreCommand implements Remote {
         @Mixin
         private RunningNode.SigningOptions signing;
 
+        @Mixin
+        private RunningNode.IdempotencyOption idempotency;
+
         final <R> Reply send(RunningNode node, Call<R> call, Function<R, String> describe) {
-            CallOutcome<R> result = signing.at(node).callForOutcome(call).join();
+            CallOutcome<R> result =
+                    idempotency.applyTo(signing.at(node)).callForOutcome(call).join();
             Receipt receipt = node.requireSuccess(result.submitted());
             R value = result.resultOrThrow();
             return value == null

@@ -260,6 +260,8 @@ final class ProofReport {
             return succeeded.result().size() == 0
                     ? "succeeded"
                     : "succeeded, with the result " + succeeded.result().toHex();
+        } else if (outcome instanceof Outcome.Repeated repeated) {
+            return "had no effect, since it repeats transaction " + repeated.firstTransactionId();
         } else if (outcome instanceof Outcome.Reverted reverted) {
             String call =
                     reverted.call().isPresent() ? " in call " + (reverted.call().getAsInt() + 1) : "";

@@ -110,6 +110,24 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
         }
     }
 
+    /** The option of the commands that send exactly one transaction. */
+    static final class IdempotencyOption {
+        @Option(
+                names = "--idempotency-key",
+                paramLabel = "KEY",
+                description =
+                        "A unique name for this write. Repeating the command with it returns the first result, and writes nothing.")
+        private String key;
+
+        AccountClient applyTo(AccountClient client) {
+            try {
+                return key == null ? client : client.withIdempotencyKey(key);
+            } catch (IllegalArgumentException e) {
+                throw Exit.USAGE.because("--idempotency-key: " + e.getMessage());
+            }
+        }
+    }
+
     @Override
     public RunningNode node(Optional<String> tenant, Duration timeout) {
         if (tenant.isPresent()) {
@@ -242,11 +260,17 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
 
     /** Returns the reply to a call that has succeeded: its block, transaction, fee and events, followed by a text. */
     TallystickCli.Reply finalReply(Receipt receipt, String resultText) {
-        return TallystickCli.Reply.ok(summary(receipt) + resultText)
+        Optional<Hash> first = receipt.outcome() instanceof Outcome.Repeated repeated
+                ? Optional.of(repeated.firstTransactionId())
+                : Optional.empty();
+        String repeat = first.map(id -> " It repeats transaction " + id + ", and has written nothing.")
+                .orElse("");
+        TallystickCli.Reply reply = TallystickCli.Reply.ok(summary(receipt) + repeat + resultText)
                 .with("id", receipt.transactionId())
                 .with("height", Long.toString(receipt.height()))
                 .with("fee", receipt.fee().map(paid -> paid.amount().toString()).orElse(null))
                 .with("events", receipt.events().stream().map(this::toJson).toList());
+        return first.isPresent() ? reply.with("repeatOf", first.get()) : reply;
     }
 
     private static String summary(Receipt receipt) {

@@ -55,6 +55,7 @@ class LogAndKeyValueCommandsTest extends Terminal {
             changesAreWatched();
             proofsAreVerifiedOffline();
             theGatewayServesTheSame(new GatewayCaller(ledger));
+            aCommandWithAnIdempotencyKeyWritesOnce();
         }
     }
 
@@ -126,6 +127,19 @@ class LogAndKeyValueCommandsTest extends Terminal {
         assertThat(ok("a", "log access audit")).isEqualTo("Owner:  " + clerk + "\nEvery account may write.");
         ok("a", "log restrict audit --key clerk.p12");
         fails("log append audit x", Exit.REJECTED, "NotAWriter");
+    }
+
+    private void aCommandWithAnIdempotencyKeyWritesOnce() {
+        assertThat(ok("a", "log append sales sold --idempotency-key sale-1"))
+                .contains("Index: 0")
+                .doesNotContain("repeats");
+        assertThat(ok("a", "log append sales sold --idempotency-key sale-1"))
+                .contains("Index: 0", "has written nothing");
+        assertThat(ok("a", "call log Append log=sales content.text=sold --idempotency-key sale-1"))
+                .contains("repeats");
+        fails("kv put sales k v --idempotency-key sale-1", Exit.REJECTED, "give each write its own key");
+        fails("log append sales sold --idempotency-key " + "k".repeat(129), Exit.USAGE, "1 to 128");
+        assertThat(ok("a", "log size sales")).isEqualTo("1");
     }
 
     private void keysAreComparedSetListedAndDeleted() throws Exception {

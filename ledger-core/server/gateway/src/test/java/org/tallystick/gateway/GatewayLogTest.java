@@ -53,13 +53,17 @@ class GatewayLogTest extends GatewayFixture {
 
     /** Has the gateway encode a call, and signs and submits it. Returns the receipt. */
     private JsonNode transact(String path, Map<String, Object> call) {
-        JsonNode draft = json(post(
-                "/v1/contracts/" + path, Map.of("sender", Town.id(MUNICIPALITY).toString(), "call", call)));
+        return submit(json(post(
+                        "/v1/contracts/" + path,
+                        Map.of("sender", Town.id(MUNICIPALITY).toString(), "call", call))))
+                .get("receipt");
+    }
+
+    private JsonNode submit(JsonNode draft) {
         Bytes message = Bytes.fromHex(draft.get("message").asString());
         String signature = MUNICIPALITY.publicKey() + ":"
                 + MUNICIPALITY.sign(message.toArray()).toHex();
-        return json(post("/v1/transactions", Map.of("body", draft.get("body"), "signatures", List.of(signature))))
-                .get("receipt");
+        return json(post("/v1/transactions", Map.of("body", draft.get("body"), "signatures", List.of(signature))));
     }
 
     private JsonNode appendAll(List<String> texts) {
@@ -82,6 +86,31 @@ class GatewayLogTest extends GatewayFixture {
                 .filter(line -> line.startsWith("data: "))
                 .map(line -> JSON.readTree(line.substring("data: ".length())))
                 .toList();
+    }
+
+    private HttpResponse<String> draftAppend(String key, String text) {
+        Map<String, Object> call = Map.of("log", LOG, "content", Map.of("text", text));
+        return post(
+                "/v1/contracts/log/calls/Append",
+                Map.of("sender", Town.id(MUNICIPALITY).toString(), "idempotencyKey", key, "call", call));
+    }
+
+    @Test
+    void aCallWithAUsedIdempotencyKeyIsRepeatedOrReverted() {
+        JsonNode first = submit(json(draftAppend("order-1", "paid")));
+        JsonNode repeat = submit(json(draftAppend("order-1", "paid")));
+        JsonNode other = submit(json(draftAppend("order-1", "cancelled")));
+
+        assertThat(first.get("status").asString()).isEqualTo("SUCCEEDED");
+        assertThat(repeat.get("status").asString()).isEqualTo("REPEATED");
+        assertThat(repeat.at("/receipt/repeatOf")).isEqualTo(first.get("id"));
+        assertThat(repeat.at("/receipt/result")).isEqualTo(first.at("/receipt/result"));
+        assertThat(other.get("status").asString()).isEqualTo("REVERTED");
+        assertThat(other.at("/receipt/revert/name").asString()).isEqualTo("idempotency-key-reused");
+        assertThat(draftAppend("", "paid")).satisfies(response -> {
+            assertThat(response.statusCode()).isEqualTo(400);
+            assertThat(response.body()).contains("idempotencyKey", "1 to 128 printable ASCII");
+        });
     }
 
     @Test

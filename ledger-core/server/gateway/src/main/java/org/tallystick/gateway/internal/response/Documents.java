@@ -173,11 +173,20 @@ public final class Documents {
     public record FeeDocument(AccountId payer, long amount) {}
 
     /** A call that a client wants the gateway to encode. */
-    public record Draft(AccountId sender, Optional<Integer> lane, Optional<FeeChoice> fee, Object call) {}
+    public record Draft(
+            AccountId sender,
+            Optional<Integer> lane,
+            Optional<FeeChoice> fee,
+            Optional<String> idempotencyKey,
+            Object call) {}
 
     /** Several calls that a client wants the gateway to encode as one transaction. */
     public record BatchDraft(
-            AccountId sender, Optional<Integer> lane, Optional<FeeChoice> fee, List<DraftPart> calls) {}
+            AccountId sender,
+            Optional<Integer> lane,
+            Optional<FeeChoice> fee,
+            Optional<String> idempotencyKey,
+            List<DraftPart> calls) {}
 
     /** One call of a batch draft; {@code value} has its fields. */
     public record DraftPart(ContractId contract, String name, Object value) {}
@@ -194,9 +203,10 @@ public final class Documents {
     /** A transaction that the node would accept, and that has not been submitted. */
     public record CheckedTransaction(Hash id) {}
 
-    /** The status of a transaction. The first three are final. */
+    /** The status of a transaction. The first four are final. */
     public enum Standing {
         SUCCEEDED,
+        REPEATED,
         REVERTED,
         FAILED,
         PENDING,
@@ -217,6 +227,7 @@ public final class Documents {
      * @param time the block time; absent in the response to a submission
      * @param parts for a call of the {@code batch} contract, its calls
      * @param revertedPart the zero-based index of the call that reverted
+     * @param repeatOf the earlier transaction with the same idempotency key, whose result this one has returned
      */
     public record ReceiptDocument(
             long height,
@@ -229,6 +240,7 @@ public final class Documents {
             List<NamedRecord> events,
             Optional<List<PartDocument>> parts,
             Optional<Integer> revertedPart,
+            Optional<Hash> repeatOf,
             Optional<FeeDocument> fee) {}
 
     /**

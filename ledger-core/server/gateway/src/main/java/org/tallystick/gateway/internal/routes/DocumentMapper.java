@@ -85,12 +85,14 @@ final class DocumentMapper {
                 time,
                 body.sender(),
                 namedRecord(body.contract(), "", body.call(), call),
-                resultOf(
-                        body.contract(), call, outcome instanceof Outcome.Succeeded done ? done.result() : Bytes.EMPTY),
+                resultOf(body.contract(), call, outcome.returnValue().orElse(Bytes.EMPTY)),
                 outcome instanceof Outcome.Reverted reverted ? Optional.of(revert(reverted)) : Optional.empty(),
                 receipt.events().stream().map(this::event).toList(),
                 Optional.of(partsOf(body, outcome)).filter(parts -> !parts.isEmpty()),
                 revertedPartOf(outcome),
+                outcome instanceof Outcome.Repeated repeated
+                        ? Optional.of(repeated.firstTransactionId())
+                        : Optional.empty(),
                 receipt.fee()
                         .map(paid -> new FeeDocument(paid.payer(), paid.amount().units())));
         return new TransactionDocument(
@@ -126,7 +128,11 @@ final class DocumentMapper {
         try {
             return body.contract().equals(ApprovalsContract.ID)
                     ? ApprovalsContract.resultsOf(body, outcome)
-                    : BatchContract.resultsOf(body, outcome);
+                    : BatchContract.resultsOf(
+                            body,
+                            outcome.returnValue()
+                                    .<Outcome>map(Outcome.Succeeded::new)
+                                    .orElse(outcome));
         } catch (MalformedException e) {
             throw new IllegalStateException("the receipt of a batch or a step does not fit its calls", e);
         }
@@ -141,6 +147,8 @@ final class DocumentMapper {
     private static Standing statusOf(Outcome outcome) {
         if (outcome instanceof Outcome.Reverted) {
             return Standing.REVERTED;
+        } else if (outcome instanceof Outcome.Repeated) {
+            return Standing.REPEATED;
         }
         return outcome instanceof Outcome.Failed ? Standing.FAILED : Standing.SUCCEEDED;
     }

@@ -138,6 +138,10 @@ public final class DraftRoutes {
                 .validUntil(lane.validUntil())
                 .call(contract, call)
                 .resourceLimit(lane.resourceLimit());
+        JsonNode key = draft.get("idempotencyKey");
+        if (key != null) {
+            builder.idempotencyKey(key.create(() -> Transaction.requireIdempotencyKey(key.text())));
+        }
         Transaction body = quotes.offer(request, builder, draft.get("fee"));
         Hash id = TransactionCodec.id(body);
         Bytes message = Bytes.wrap(TransactionCodec.signingMessage(ledger.chainId(), id));
@@ -151,7 +155,7 @@ public final class DraftRoutes {
     }
 
     private static Map<String, JsonNode> membersOfDraft(JsonNode json, String content) throws MalformedException {
-        return members(json, Set.of("sender", content), Set.of("lane", "fee"));
+        return members(json, Set.of("sender", content), Set.of("lane", "fee", "idempotencyKey"));
     }
 
     /** Returns an object's members, omitting optional members that are null; empty if the object is absent. */

@@ -88,7 +88,9 @@ final class FeeQuotes {
                 .join()
                 .map(AccountRecord::threshold)
                 .orElse(1);
-        Fee.Quote sized = quote.get()
+        Fee.Quote sized = (body.idempotencyKey().isPresent()
+                        ? quote.get().withIdempotencyKey(body.resourceLimit())
+                        : quote.get())
                 .forSigners(ofSender, bound.sponsor().isPresent() ? SPONSOR_SIGNATURES : 0, body.resourceLimit());
         Fee fee = sized.offer(bound)
                 .orElseThrow(() -> HttpProblem.rejected(new Rejection(

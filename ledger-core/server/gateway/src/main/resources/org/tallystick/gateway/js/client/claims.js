@@ -17,7 +17,7 @@ import {
   utf8,
 } from './bytes.js';
 import { check, checkProven } from './errors.js';
-import { VERSION_WITH_FEE, transactionId } from './signing.js';
+import { WITH_FEE, WITH_KEY, transactionId } from './signing.js';
 import { instantText } from './values.js';
 
 /** @import { BytePart } from './bytes.js' */
@@ -27,8 +27,9 @@ import { instantText } from './values.js';
 
 /**
  * @typedef {object} ClaimedOutcome
- * @property {'SUCCEEDED' | 'REVERTED' | 'FAILED'} status
- * @property {Uint8Array} [result] of a call that succeeded
+ * @property {'SUCCEEDED' | 'REPEATED' | 'REVERTED' | 'FAILED'} status
+ * @property {Uint8Array} [result] of a call that succeeded, now or in the transaction that it repeats
+ * @property {string} [repeatOf] the id of that transaction
  * @property {EncodedRecord} [revert] of a call that reverted
  * @property {number} [revertedPart] in a batch, the place of the call that reverted, from 0
  * @property {number} [cause] of a call that failed: 1 exception, 2 out of resources, 3 unknown contract
@@ -85,7 +86,7 @@ const SALT_KEY = { kind: 0x62, size: 5 };
 /** The domain separation byte for hashing Merkle tree and state trie nodes. */
 const NodeKind = { LEAF: 0, INNER: 1 };
 const ClaimKind = { TRANSACTION: 1, RECEIPT: 2, VALUE: 3, LINK: 5, ENTRY: 6 };
-const OutcomeKind = { SUCCEEDED: 1, REVERTED: 2, FAILED: 3, REVERTED_IN_BATCH: 4 };
+const OutcomeKind = { SUCCEEDED: 1, REVERTED: 2, FAILED: 3, REVERTED_IN_BATCH: 4, REPEATED: 5 };
 const PathEnd = { EMPTY_SUBTREE: 0, OWN_LEAF: 1, OTHER_LEAF: 2 };
 
 /** @param {number} count at least 2 */
@@ -257,11 +258,13 @@ export async function stateRoot(space, key, value, proofBytes) {
 /**
  * Reads the version of a transaction or a receipt.
  * @param {ByteReader} input
+ * @param {number} known the optional parts that it can have
+ * @returns {number} those that it has
  */
-function hasVersionWithFee(input) {
-  const version = input.uint(U8, VERSION_WITH_FEE);
+function readParts(input, known) {
+  const version = input.uint(U8, 1 + known);
   check(version > 0, 'the version 0 is not known');
-  return version === VERSION_WITH_FEE;
+  return version - 1;
 }
 
 /**
@@ -270,7 +273,7 @@ function hasVersionWithFee(input) {
  */
 export async function readTransaction(bytes) {
   const input = new ByteReader(bytes);
-  const hasFee = hasVersionWithFee(input);
+  const parts = readParts(input, WITH_FEE + WITH_KEY);
   const body = {
     chainId: input.hash(),
     sender: input.hash(),
@@ -281,9 +284,10 @@ export async function readTransaction(bytes) {
     call: input.bytes(U32),
     resourceLimit: input.bigUint(U64),
     attachments: input.list(U8, () => input.hash()),
-    ...(hasFee && {
+    ...((parts & WITH_FEE) > 0 && {
       fee: { max: input.bigUint(U64), tip: input.bigUint(U64), sponsor: input.flag() ? input.hash() : undefined },
     }),
+    ...(parts >= WITH_KEY && { idempotencyKey: input.text() }),
   };
   return { id: await transactionId(input.since(0)), ...body };
 }
@@ -301,9 +305,11 @@ function readRecord(input) {
  * @returns {ClaimedOutcome}
  */
 function readOutcome(input) {
-  switch (input.uint(U8, OutcomeKind.REVERTED_IN_BATCH)) {
+  switch (input.uint(U8, OutcomeKind.REPEATED)) {
     case OutcomeKind.SUCCEEDED:
       return { status: 'SUCCEEDED', result: input.bytes(U16) };
+    case OutcomeKind.REPEATED:
+      return { status: 'REPEATED', result: input.bytes(U16), repeatOf: input.hash() };
     case OutcomeKind.REVERTED:
       return { status: 'REVERTED', revert: readRecord(input) };
     case OutcomeKind.REVERTED_IN_BATCH:
@@ -315,7 +321,7 @@ function readOutcome(input) {
 
 /** @param {ByteReader} input */
 function readReceipt(input) {
-  const hasFee = hasVersionWithFee(input);
+  const hasFee = readParts(input, WITH_FEE) > 0;
   return {
     id: input.hash(),
     height: input.uint(U64),

@@ -119,7 +119,7 @@ import { encodeCall } from './values.js';
 /**
  * @typedef {object} TransactionFacts
  * @property {string} id
- * @property {'SUCCEEDED' | 'REVERTED' | 'FAILED'} status
+ * @property {'SUCCEEDED' | 'REPEATED' | 'REVERTED' | 'FAILED'} status
  * @property {string} sender
  * @property {ContractRecord} call
  * @property {ContractRecord[]} events
@@ -176,7 +176,8 @@ export async function connect(url, options = {}) {
   const [{ encoded }, contracts] = await Promise.all([connection.json('/v1/genesis'), fetchContracts(connection)]);
   const genesis = await readGenesis(fromHex(encoded));
   check(genesis.chainId === caller.chainId, `the gateway serves the ledger ${genesis.chainId}`, 'WRONG_CHAIN');
-  trustAnchor(genesis, trust.checkpoint); // rejects another ledger's checkpoint now rather than at the first proof
+  // Rejects another ledger's checkpoint now rather than at the first proof.
+  trustAnchor(genesis, trust.checkpoint);
   const client = new Client(caller, genesis, contracts, trust, payment);
   followBranch(client, branch);
   return client;
@@ -361,25 +362,28 @@ export class Client {
    * @param {string} contract
    * @param {string} name of the call
    * @param {object} [fields] copied immediately, so that a later change does not count
-   * @returns {Promise<FinalTransaction>} one that has succeeded
+   * @param {{idempotencyKey?: string}} [options] with a key, the same call takes effect at most once, however often it
+   *   is sent. A key is unique among the account's writes, and has 1 to 128 printable ASCII characters
+   * @returns {Promise<FinalTransaction>} one that has succeeded or, with the status `REPEATED`, repeats one that has
    * @throws {LedgerError} the contract's reason if the call reverts; a rejection; or INDETERMINATE, as `submit` does
    */
-  async call(contract, name, fields = {}) {
+  async call(contract, name, fields = {}, { idempotencyKey } = {}) {
     check(this.keys.length > 0, 'connect with a key to make calls', 'NO_KEY');
     const values = snapshot(fields, name, { files: true });
     const schema = await this.#schemaThatFits(contract, (candidate) => checkCall(candidate, name, values));
     const call = encodeCall(schema, name, await withDeposits(this.#connection, schema, this.account, name, values));
-    const draft = { contract, call, payment: this.#payment };
+    const draft = { contract, call, payment: this.#payment, idempotencyKey };
     return this.#lanes.inFreeLane((lane) => signAndSubmit(this.#connection, this, { ...draft, lane }));
   }
 
   /**
    * Executes several calls atomically in one transaction. Each sees the changes of those before it.
    * @param {readonly {contract: string, name: string, value?: object}[]} calls 1 to 32; `value` has the fields
+   * @param {{idempotencyKey?: string}} [options] as for `call`
    * @returns {Promise<FinalTransaction>} one that has succeeded; `receipt.parts` has the results
    * @throws {LedgerError} as `call` does; after a revert, `revertedPart` is the index of the call, from 0
    */
-  async callAll(calls) {
+  async callAll(calls, options) {
     check(Array.isArray(calls) && calls.length > 0, 'callAll takes a list of at least one {contract, name, value}');
     const copies = calls.map(({ contract, name, value = {} }) => ({
       contract,
@@ -396,7 +400,7 @@ export class Client {
       const deposited = await withDeposits(this.#connection, schema, this.account, name, value);
       parts.push({ contract, call: toHex(encodeCall(schema, name, deposited)) });
     }
-    return this.call(BATCH, 'Batch', { calls: parts });
+    return this.call(BATCH, 'Batch', { calls: parts }, options);
   }
 
   /**

@@ -60,6 +60,7 @@ const VERSION = 1;
 const GOVERNED_GENESIS_VERSION = 2;
 const ECONOMY_GENESIS_VERSION = 3;
 const ZONED_PARAMETERS_VERSION = 2;
+const LATEST_PARAMETERS_VERSION = 3;
 const WEIGHTED_VALIDATORS_VERSION = 2;
 const EXPIRING_CHECKPOINT_VERSION = 2;
 const MAX_VALIDATORS = 1_024;
@@ -108,7 +109,7 @@ function readValidatorSet(input) {
  */
 function readParameters(input) {
   const start = input.position;
-  const version = input.uint(U8, ZONED_PARAMETERS_VERSION);
+  const version = input.uint(U8, LATEST_PARAMETERS_VERSION);
   check(version >= VERSION, 'the version of the parameters is not known');
   input.skip('protocol', U32);
   input.skip('max_block_bytes', U32);
@@ -121,7 +122,8 @@ function readParameters(input) {
   input.skip('max_view_timeout_ms', U32);
   input.skip('heartbeat_ms', U32);
   input.skip('engine_settings', input.uint(U16));
-  const timeZone = version === ZONED_PARAMETERS_VERSION ? input.text() : 'UTC0';
+  const timeZone = version >= ZONED_PARAMETERS_VERSION ? input.text() : 'UTC0';
+  input.skip('idempotency_key_lifetime_ms', version === LATEST_PARAMETERS_VERSION ? U64 : 0);
   return { value: { lanes, timeZone }, bytes: input.since(start) };
 }
 

@@ -34,6 +34,7 @@ import { encode } from './values.js';
  * @property {number | bigint | string} resourceLimit
  * @property {string[]} [attachments] their commitments
  * @property {Fee} [fee] on a ledger with an economy
+ * @property {string} [idempotencyKey] 1 to 128 printable ASCII characters
  */
 
 /**
@@ -64,7 +65,10 @@ import { encode } from './values.js';
 /** @typedef {Pick<Schema, 'contract' | 'types'>} StatementSchema */
 
 const TRANSACTION_VERSION = 1;
-export const VERSION_WITH_FEE = 2;
+
+/** Added to the version of a transaction for each of its optional parts. */
+export const WITH_FEE = 1;
+export const WITH_KEY = 2;
 
 /**
  * @param {Uint8Array} body the bytes of a transaction without its signatures
@@ -81,9 +85,10 @@ export function transactionId(body) {
  * @returns {Promise<SignedTransaction>}
  */
 export async function signTransaction(transaction, keys) {
-  const { chainId, fee } = transaction;
+  const { chainId, fee, idempotencyKey } = transaction;
+  const hasKey = idempotencyKey !== undefined;
   const body = join(
-    fee ? VERSION_WITH_FEE : TRANSACTION_VERSION,
+    TRANSACTION_VERSION + (fee ? WITH_FEE : 0) + (hasKey ? WITH_KEY : 0),
     chainId,
     transaction.sender,
     uint(U16, transaction.lane),
@@ -94,6 +99,7 @@ export async function signTransaction(transaction, keys) {
     uint(U64, transaction.resourceLimit),
     sized(U8, transaction.attachments ?? []),
     fee ? [uint(U64, fee.max), uint(U64, fee.tip), sized(U8, fee.sponsor ? [fee.sponsor] : [])] : [],
+    hasKey ? sizedText(idempotencyKey) : [],
   );
   const id = await transactionId(body);
   return { id, body: toHex(body), signatures: await signWithAll(keys, [tag('tx/1'), chainId, id]) };

@@ -23,6 +23,7 @@ import { signTransaction } from './signing.js';
  * @property {ContractRecord} [revert] the reason of a call that reverted
  * @property {{call: ContractRecord, result?: any}[]} [parts] the calls of a batch, each with its result
  * @property {number} [revertedPart] the index of the call that reverted, from 0
+ * @property {string} [repeatOf] the earlier transaction with the same idempotency key, whose result this one returns
  */
 
 /** @typedef {{id: string, status: string, receipt: Receipt}} FinalTransaction */
@@ -32,6 +33,9 @@ const SUBMIT_RETRY_MILLIS = 1_000;
 const CHECK_TIMEOUT_MILLIS = 5_000;
 const MAX_CONCURRENT_CALLS = 64;
 const FREE_LANE_POLL_MILLIS = 20;
+
+/** An idempotency key costs at most as much as this many signatures. */
+const SIGNATURES_PER_KEY = 2;
 
 /** Limits how long a gateway can withhold a signed call. */
 const MAX_VALIDITY_MILLIS = 600_000;
@@ -94,22 +98,22 @@ export class Lanes {
  * Signs a call with the lane's next sequence number, adds a fee if required, and resubmits it until it is final.
  * @param {Connection} connection
  * @param {Pick<Caller, 'chainId' | 'account' | 'keys' | 'now'> & {genesis: Genesis}} caller
- * @param {{lane: number, contract: string, call: Uint8Array, payment: Payment}} draft
+ * @param {{lane: number, contract: string, call: Uint8Array, payment: Payment, idempotencyKey?: string}} draft
  * @returns {Promise<FinalTransaction>}
  */
-export async function signAndSubmit(connection, caller, { lane, contract, call, payment }) {
+export async function signAndSubmit(connection, caller, { lane, contract, call, payment, idempotencyKey }) {
   const { chainId, account: sender, keys, genesis } = caller;
   const nextOfLane = () => connection.json(`/v1/accounts/${sender}/lanes/${lane}`);
   let next = await nextOfLane();
   const draft = { sender, contract, call, resourceLimit: next.resourceLimit };
-  const offer =
-    genesis.economy && (await agreeOnFee(connection, genesis.economy, payment, { ...draft, signatures: keys.length }));
+  const signatures = keys.length + (idempotencyKey ? SIGNATURES_PER_KEY : 0);
+  const offer = genesis.economy && (await agreeOnFee(connection, genesis.economy, payment, { ...draft, signatures }));
   if (offer?.fee && payment.confirm) {
     next = await nextOfLane(); // the user may have taken minutes
   }
   const validUntil = chooseValidUntil(next.validUntil, caller.now());
   const transaction = await signTransaction(
-    { chainId, lane: next.lane, sequence: next.sequence, validUntil, ...draft, ...offer },
+    { chainId, lane: next.lane, sequence: next.sequence, validUntil, idempotencyKey, ...draft, ...offer },
     keys,
   );
   if (offer?.fee && payment.sponsor) {
@@ -160,7 +164,7 @@ async function sendOnce(connection, { id, body, signatures, sponsorSignatures })
     sponsorSignatures,
   });
   connection.sawBlock(receipt?.height);
-  if (status === 'SUCCEEDED') {
+  if (status === 'SUCCEEDED' || status === 'REPEATED') {
     return { id, status, receipt };
   }
   if (receipt) {

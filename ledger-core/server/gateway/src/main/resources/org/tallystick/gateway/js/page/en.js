@@ -84,6 +84,7 @@ export const EN = {
 
   // Transaction status
   'status.SUCCEEDED': 'final',
+  'status.REPEATED': 'repeated',
   'status.REVERTED': 'reverted',
   'status.FAILED': 'failed',
   'status.PENDING': 'pending',

@@ -85,6 +85,7 @@ export const NL = {
 
   // Transaction status
   'status.SUCCEEDED': 'definitief',
+  'status.REPEATED': 'herhaald',
   'status.REVERTED': 'geweigerd',
   'status.FAILED': 'mislukt',
   'status.PENDING': 'wacht',
