@@ -2,10 +2,8 @@ package org.tallystick.examples.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -14,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.CallResult;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerClient;
@@ -21,16 +20,11 @@ import org.tallystick.api.ProofRequest;
 import org.tallystick.api.Subscription;
 import org.tallystick.client.RemoteLedger;
 import org.tallystick.codec.AccountCodec;
-import org.tallystick.codec.TransactionCodec;
-import org.tallystick.contract.ContractCodec;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.quickstart.Guestbook;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.model.Receipt;
-import org.tallystick.model.SignedTransaction;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.proof.VerificationResult;
 
@@ -60,7 +54,7 @@ class RemoteClientGuideTest {
                     .signIn(key)
                     .connect()) {
                 subscribe(ledger);
-                verify(ledger, persistFirst(ledger));
+                verify(ledger, writeOnce(ledger));
             }
         }
     }
@@ -80,21 +74,15 @@ class RemoteClientGuideTest {
         }
     }
 
-    private Hash persistFirst(LedgerClient ledger) throws Exception {
-        Path file = directory.resolve("pending");
-        Guestbook.Write write = new Guestbook.Write("Once");
+    private Hash writeOnce(LedgerClient ledger) {
         AccountClient account = ledger.account(PrivateKey.generate(new SecureRandom()));
+        long visitId = 7;
 
-        ContractCodec codec = ledger.codecs().codec(Guestbook.Write.class);
-        SignedTransaction signed = account.withValidity(Duration.ofMinutes(30))
-                .signTransaction(codec.id(), codec.encode(write))
-                .join();
-        Files.write(file, TransactionCodec.encode(signed).toArray());
-        // Now, and again after a restart:
-        Receipt receipt = ledger.submit(TransactionCodec.decode(Bytes.wrap(Files.readAllBytes(file))))
+        CallResult<Long> result = account.withIdempotencyKey("visit-" + visitId)
+                .call(new Guestbook.Write("Once"))
                 .join();
 
-        return receipt.transactionId();
+        return result.receipt().transactionId();
     }
 
     private void subscribe(LedgerClient ledger) {
