@@ -9,6 +9,7 @@ import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.internal.contract.IdempotencyKeys;
+import org.tallystick.internal.contract.LibraryReverts;
 import org.tallystick.internal.limiter.ExecutionLimitError;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -86,10 +87,7 @@ final class CallRunner {
         if (first.isPresent() && first.get().isSameCall()) {
             return first.get().repeat();
         } else if (first.isPresent()) {
-            throw new ContractRevert(
-                    Outcome.IDEMPOTENCY_KEY_REUSED,
-                    "transaction " + first.get().repeat().firstTransactionId()
-                            + " has used this idempotency key for another call; give each write its own key");
+            throw LibraryReverts.of(Outcome.IDEMPOTENCY_KEY_REUSED);
         }
         Outcome.Succeeded outcome = new Outcome.Succeeded(invoke(contract, body.call(), context, meter, knownSteps));
         keys.add(key, body.call(), outcome.result());

@@ -10,7 +10,6 @@ import org.tallystick.api.RevertedException;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
-import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.KeyValueContract.Delete;
@@ -171,10 +170,7 @@ record StoreBatch(List<QueuedWrite> writes, Call<?> call, boolean isCombined) {
 
     private static void revertForKey(QueuedWrite write, Receipt receipt, ContractCodecs codecs) {
         ContractCodec codec = codecs.codec(write.call.getClass());
-        ContractRevert revert = new ContractRevert(
-                Outcome.IDEMPOTENCY_KEY_REUSED,
-                "another call has used this idempotency key; give each write its own key");
-        Outcome.Reverted reverted = new Outcome.Reverted(codec.id(), revert.code(), revert.values());
+        Outcome.Reverted reverted = new Outcome.Reverted(codec.id(), Outcome.IDEMPOTENCY_KEY_REUSED, Bytes.EMPTY);
         write.result.completeExceptionally(RevertedException.ofBatchedWrite(reverted, codec, receipt, codecs));
     }
 }

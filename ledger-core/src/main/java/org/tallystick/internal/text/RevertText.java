@@ -19,6 +19,8 @@ public final class RevertText {
     /** The library's own messages are not in receipts, so that rewording one cannot fork a ledger. */
     private static final Map<String, String> OF_LIBRARY = Map.of(
             "malformed-call", "the call cannot be read",
+            "idempotency-key-reused",
+                    "another call has succeeded with this idempotency key; give each write its own key",
             "just-withdrawn", "this key was withdrawn in the last 15 minutes; sign again later",
             "only-for-the-ledger", "only the ledger registers an attachment; name it in a contract's call",
             "revoke-gatekeeper-alone",

@@ -105,13 +105,12 @@ class IdempotencyKeysTest {
 
     @Test
     void anotherCallWithAUsedKeyReverts() throws Exception {
-        Receipt first = send(alice, "key", new Append("l", "x"));
+        append("key", "x");
 
         for (Call<?> other : List.of(new Append("l", "y"), new Append("m", "x"), new Put("l", "x", "x"))) {
             assertThat(send(alice, "key", other).outcome()).isInstanceOfSatisfying(Outcome.Reverted.class, reverted -> {
                 assertThat(reverted.code()).isEqualTo(Outcome.IDEMPOTENCY_KEY_REUSED);
-                assertThat(reverted.message().orElseThrow())
-                        .contains(first.transactionId().toHex());
+                assertThat(reverted.message().orElseThrow()).contains("give each write its own key");
             });
         }
         assertThat(append("key", "x")).isZero();
