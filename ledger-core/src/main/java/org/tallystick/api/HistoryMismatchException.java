@@ -4,7 +4,7 @@ import org.tallystick.model.LedgerException;
 
 /**
  * A subscription has processed a block that is not in this node's chain, because a restore or a recovery has lost final
- * blocks. A {@link HistoryQuery} with a cursor from a lost block fails in the same way.
+ * blocks. A {@link HistoryQuery} with a cursor from a lost block fails in the same way, and so does a position token.
  *
  * <p>Retry: no.
  *

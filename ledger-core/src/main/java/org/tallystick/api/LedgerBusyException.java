@@ -3,7 +3,7 @@ package org.tallystick.api;
 import org.tallystick.model.LedgerException;
 
 /**
- * Backpressure signal: a queue of the node is full, so the request was not executed.
+ * Backpressure signal: a queue of the node is full, or it is not up to date in time, so the request was not executed.
  *
  * <p>Retry: yes.
  *

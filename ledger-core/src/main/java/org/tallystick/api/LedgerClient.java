@@ -86,6 +86,35 @@ public interface LedgerClient extends AutoCloseable {
     /** Returns the latest final block. To receive only later events, subscribe {@linkplain ChainCursor#after after} it. */
     CompletableFuture<BlockRef> latestBlock();
 
+    /**
+     * Waits until this client's reads include every block that was final on any node when this method was called, like etcd's
+     * read index. It costs a round trip to a quorum of validators, which concurrent calls share, and writes no block.
+     *
+     * @return a block that is at least that recent. Fails with {@link UnsupportedOperationException} unless the consensus engine
+     *     has a read barrier, as {@code bft} does. Without a quorum, a node fails it with {@link LedgerBusyException} after 10
+     *     to 20 seconds, and a remote client like any request that no gateway serves
+     */
+    CompletableFuture<BlockRef> readBarrier();
+
+    /**
+     * Returns this client's read position, for another client's {@link #awaitPosition}. It includes everything that this client
+     * has read, and every write whose result it has reported.
+     *
+     * @return an opaque string of at most 150 URL-safe characters. It names the ledger and a block, and is not a secret
+     */
+    CompletableFuture<String> positionToken();
+
+    /**
+     * Waits until this client's reads are at least as recent as another client's {@link #positionToken}. Works with every
+     * consensus engine. A forged token makes only this call fail.
+     *
+     * @return fails with {@link LedgerBusyException} if the block is not reached within 10 seconds, or a remote client's
+     *     timeout; with {@link HistoryMismatchException} if the ledger has another block at that height, or the node has
+     *     skipped it with a snapshot and cannot compare it
+     * @throws IllegalArgumentException if the token is malformed, or belongs to another ledger
+     */
+    CompletableFuture<Void> awaitPosition(String token);
+
     /** Queries a contract's state as of the latest final block. Fails with {@link RevertedException} if the query reverts. */
     <R> CompletableFuture<R> query(Query<R> query);
 

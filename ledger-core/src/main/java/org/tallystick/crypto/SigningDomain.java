@@ -19,6 +19,8 @@ public enum SigningDomain {
     VOTE_QUERY("tallystick/vquer"),
     /** A validator's response to such a query: followed by epoch, requester, nonce and what it reports. */
     VOTE_REPORT("tallystick/vrept"),
+    /** A validator's response to read barriers: followed by epoch, reporter, view and nonces. */
+    BARRIER_REPORT("tallystick/barri"),
     /** A node's signed status message to its peers. */
     NODE("tallystick/node1"),
     /** A new validator's signed readiness statement. */

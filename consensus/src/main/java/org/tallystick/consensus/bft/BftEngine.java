@@ -47,6 +47,12 @@ public final class BftEngine implements ConsensusEngine {
 
     @Override
     @Experimental
+    public boolean supportsReadBarrier() {
+        return true;
+    }
+
+    @Override
+    @Experimental
     public EvidenceVerifier evidenceVerifier() {
         return new BftEvidence();
     }

@@ -61,6 +61,10 @@ final class BftInspector implements EngineInspector {
                     new CanonicalWriter(Long.BYTES).i64(report.nonce()).toBytes());
         } else if (item instanceof Item.SignedVoteReport signed) {
             return describe(context, signed.report());
+        } else if (item instanceof Item.BarrierQuery query) {
+            return unsigned("barrier query", query.nonce().toBytes());
+        } else if (item instanceof Item.BarrierReport report) {
+            return unsigned("barrier report", report.nonces().get(0).toBytes());
         } else if (item instanceof Item.CertificateRequest) {
             return unsigned("certificate request", Bytes.EMPTY);
         }

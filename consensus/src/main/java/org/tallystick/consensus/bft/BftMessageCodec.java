@@ -32,6 +32,8 @@ final class BftMessageCodec {
     private static final int EPOCH_QUERY = 9;
     private static final int EPOCH_REPORT = 10;
     private static final int SIGNED_VOTE_REPORT = 11;
+    private static final int BARRIER_QUERY = 12;
+    private static final int BARRIER_REPORT = 13;
 
     /** Identifies redundant certificates. */
     interface CertificateFilter {
@@ -201,6 +203,11 @@ final class BftMessageCodec {
             out.u8(EPOCH_QUERY);
         } else if (item instanceof Item.EpochReport) {
             out.u8(EPOCH_REPORT);
+        } else if (item instanceof Item.BarrierQuery query) {
+            out.u8(BARRIER_QUERY).u16(query.validator() + 1).hash(query.nonce()).u64(query.finalView());
+        } else if (item instanceof Item.BarrierReport report) {
+            writeReport(out.u8(BARRIER_REPORT), report);
+            out.bytes16(report.signature());
         }
     }
 
@@ -223,6 +230,8 @@ final class BftMessageCodec {
             case SIGNED_VOTE_REPORT -> new Item.SignedVoteReport(readReport(in), readValidator(in), readSignature(in));
             case EPOCH_QUERY -> new Item.EpochQuery();
             case EPOCH_REPORT -> new Item.EpochReport();
+            case BARRIER_QUERY -> readBarrierQuery(in);
+            case BARRIER_REPORT -> readBarrierReport(in);
             default -> throw new MalformedException("unknown kind of item " + tag);
         };
     }
@@ -251,6 +260,30 @@ final class BftMessageCodec {
             throw new MalformedException("the reported vote is another validator's");
         }
         return new Item.VoteReport(about, nonce, height, highest);
+    }
+
+    private Item.BarrierQuery readBarrierQuery(CanonicalReader in) throws MalformedException {
+        int validator = in.u16("requester") - 1;
+        if (validator >= validators) {
+            throw new MalformedException("validator " + validator + " of " + validators);
+        }
+        return new Item.BarrierQuery(validator, in.hash("nonce"), in.u64("final view"));
+    }
+
+    /** Writes a report's fields other than its signature. */
+    static void writeReport(CanonicalWriter out, Item.BarrierReport report) {
+        out.u16(report.reporter()).u64(report.view()).u8(report.nonces().size());
+        report.nonces().forEach(out::hash);
+    }
+
+    private Item.BarrierReport readBarrierReport(CanonicalReader in) throws MalformedException {
+        int reporter = readValidator(in);
+        long view = in.u64("view");
+        List<Hash> nonces = new ArrayList<>();
+        for (int left = in.u8("number of nonces"); left > 0; left--) {
+            nonces.add(in.hash("nonce"));
+        }
+        return new Item.BarrierReport(reporter, view, nonces, readSignature(in));
     }
 
     private static void writeBlock(CanonicalWriter out, ProposedBlock block) {

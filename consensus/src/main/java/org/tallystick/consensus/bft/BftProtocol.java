@@ -108,6 +108,8 @@ final class BftProtocol implements ConsensusProtocol {
                 nonce);
         startEpoch(start, journalComplete, effects);
         early.take(epoch.committee().epoch()).forEach(message -> epoch.handle(message, effects));
+        // Rule: Read barrier. Later blocks may have been final in the new epoch before the barrier began.
+        previous.openBarrier().ifPresent(barrier -> epoch.handle(new EngineEvent.ReadBarrier(barrier), effects));
     }
 
     /**

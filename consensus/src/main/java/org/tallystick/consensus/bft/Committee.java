@@ -161,6 +161,17 @@ final class Committee {
         return new SignatureCheck(key(signed.reporter()), message, signed.signature());
     }
 
+    SignatureCheck signatureCheck(Item.BarrierReport report) {
+        return new SignatureCheck(key(report.reporter()), message(report), report.signature());
+    }
+
+    /** The signed message of a report for read barriers. */
+    Bytes message(Item.BarrierReport report) {
+        CanonicalWriter content = new CanonicalWriter(160).u64(epoch());
+        BftMessageCodec.writeReport(content, report);
+        return Bytes.wrap(SigningDomain.BARRIER_REPORT.message(chainId, content.toArray()));
+    }
+
     private byte[] queryMessage(int requester, long nonce) {
         CanonicalWriter content =
                 new CanonicalWriter(32).u64(epoch()).u16(requester).u64(nonce);

@@ -2,6 +2,7 @@ package org.tallystick.consensus.bft;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -47,6 +48,8 @@ final class EpochProtocol {
     private final BftPacemaker pacemaker;
     private final Resender resender;
     private final Recovery recovery;
+    private final BarrierReporter barrierReporter;
+    private final BarrierRound barrierRound;
 
     /**
      * Creates an instance that is inactive until started.
@@ -77,6 +80,8 @@ final class EpochProtocol {
         pacemaker = new BftPacemaker(core, voter, proposer, journalGuard);
         resender = new Resender(core);
         recovery = new Recovery(core, certifier, journalGuard);
+        barrierReporter = new BarrierReporter(core, requests);
+        barrierRound = new BarrierRound(core, signatureChecks, barrierReporter);
     }
 
     /**
@@ -128,6 +133,11 @@ final class EpochProtocol {
         }
     }
 
+    /** The nonce of the read barrier that has not completed in this epoch, if any. */
+    Optional<Hash> openBarrier() {
+        return barrierRound.nonce();
+    }
+
     Committee committee() {
         return core.committee();
     }
@@ -168,6 +178,10 @@ final class EpochProtocol {
         } else if (event instanceof EngineEvent.PeerConnected connected) {
             journalGuard.connected(connected.peer());
             resender.onPeerConnected(connected.peer());
+        } else if (event instanceof EngineEvent.ReadBarrier barrier) {
+            barrierRound.query(barrier.nonce());
+        } else if (event instanceof EngineEvent.Signed signed) {
+            barrierReporter.onSigned(signed);
         }
         return true;
     }
@@ -190,6 +204,8 @@ final class EpochProtocol {
         resender.update();
         fetcher.update();
         notarizationFetcher.update();
+        barrierReporter.update();
+        barrierRound.update();
     }
 
     /**
@@ -242,6 +258,10 @@ final class EpochProtocol {
             journalGuard.onEpochQuery(from);
         } else if (item instanceof Item.EpochReport) {
             journalGuard.onEpochReport(from);
+        } else if (item instanceof Item.BarrierQuery query) {
+            barrierReporter.onQuery(query, peer, /* isRelayed= */ !from.equals(peer));
+        } else if (item instanceof Item.BarrierReport report) {
+            barrierRound.onReport(report, peer);
         }
         return true;
     }
@@ -259,6 +279,7 @@ final class EpochProtocol {
             case Timers.QUERY -> journalGuard.sendQueries();
             case Timers.RESPONSE -> catchUpServer.onTimer();
             case Timers.REPORT -> reportServer.onTimer();
+            case Timers.BARRIER -> barrierReporter.onTimer();
             case Timers.FETCH -> fetcher.onTimer();
             case Timers.NOTARIZATION -> notarizationFetcher.onTimer();
             case Timers.RECHECK -> core.blocks().unpark();

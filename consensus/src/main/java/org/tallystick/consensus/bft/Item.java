@@ -1,12 +1,20 @@
 package org.tallystick.consensus.bft;
 
+import java.util.List;
 import java.util.Optional;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /** An item in a consensus message. */
-sealed interface Item permits Item.Unsigned, Item.VoteQuery, Item.SignedVoteReport, Certificate, BftProposal, Vote {
+sealed interface Item
+        permits Item.Unsigned,
+                Item.VoteQuery,
+                Item.SignedVoteReport,
+                Item.BarrierReport,
+                Certificate,
+                BftProposal,
+                Vote {
     /** Unsigned requests and responses. */
     sealed interface Unsigned extends Item {}
 
@@ -61,4 +69,31 @@ sealed interface Item permits Item.Unsigned, Item.VoteQuery, Item.SignedVoteRepo
      * only when the reporter's own node delivers it.
      */
     record EpochReport() implements Unsigned {}
+
+    /**
+     * Queries the receiver's highest notarized view, for a read barrier.
+     *
+     * @param validator the requester, to which the response to a relayed query goes; -1 for an observer
+     * @param finalView that of the requester's head; the response includes only later certificates
+     */
+    record BarrierQuery(int validator, Hash nonce, long finalView) implements Unsigned {}
+
+    /**
+     * The response to a batch of {@link BarrierQuery} items, signed with the reporter's voting key. Counts from any sender.
+     *
+     * @param view the highest with a notarization or finalization that the reporter had after those queries arrived
+     * @param nonces those of the queries, 1 to {@link Limits#MAX_BARRIER_NONCES}
+     */
+    record BarrierReport(int reporter, long view, List<Hash> nonces, Bytes signature) implements Item {
+        public BarrierReport {
+            nonces = List.copyOf(nonces);
+            if (nonces.isEmpty() || nonces.size() > Limits.MAX_BARRIER_NONCES) {
+                throw new IllegalArgumentException("invalid number of nonces: " + nonces.size());
+            }
+        }
+
+        BarrierReport withSignature(Bytes signed) {
+            return new BarrierReport(reporter, view, nonces, signed);
+        }
+    }
 }

@@ -60,6 +60,7 @@ final class Journal {
     private long writtenFloor;
     private long discarded;
     private long highestVoted;
+    private long highestVotedAtStart;
     private long openFrom;
     private boolean started;
     private boolean cleared;
@@ -95,6 +96,14 @@ final class Journal {
                 || (belowWatermark
                         && view == gapThrough
                         && signingPosition(view, VoteKind.FINALIZE).isAfter(watermark.signed()));
+    }
+
+    /**
+     * Whether the journal has every finalize vote that this validator has cast in a view or a later one. A late one, below the
+     * highest view voted in, does not raise the watermark, so a restore can lose it unnoticed.
+     */
+    boolean hasFinalizeVotesFrom(long view) {
+        return view >= highestVotedAtStart && allowsNullify(view);
     }
 
     /** Whether the watermark explains a vote of this validator that has no record. */
@@ -269,6 +278,7 @@ final class Journal {
                         e);
             }
         }
+        highestVotedAtStart = highestVoted;
         openFrom = floor;
         writtenFloor = floor;
         discarded = floor;

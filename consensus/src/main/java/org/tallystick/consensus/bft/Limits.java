@@ -53,6 +53,9 @@ final class Limits {
     /** The number of a requester's latest starts for which the signed vote report is kept. */
     static final int MAX_SIGNED_REPORTS = 64;
 
+    /** The maximum number of read barriers that one signed report serves. */
+    static final int MAX_BARRIER_NONCES = 64;
+
     /** Nullifications below the final view that are kept to detect equivocation. */
     static final int ARCHIVED_VIEWS = 64;
 

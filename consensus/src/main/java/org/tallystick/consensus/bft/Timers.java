@@ -5,7 +5,7 @@ final class Timers {
     /** The lowest timer number in use. */
     static final int FIRST = 1;
     /** The highest timer number in use. */
-    static final int LAST = 11;
+    static final int LAST = 12;
 
     /** The view timeout. */
     static final int VIEW = 1;
@@ -32,6 +32,9 @@ final class Timers {
     /** Reset the rate limit for signed vote reports. */
     static final int REPORT = 11;
 
+    /** Allow the next signature for read barriers. */
+    static final int BARRIER = 12;
+
     /** Up to this many transactions are proposed without a batching delay. */
     static final int MAX_UNBATCHED = 2;
     /** With this many new transactions, the fixed cost of a block no longer justifies a batching delay. */
@@ -55,6 +58,8 @@ final class Timers {
     static final long RESPONSE_WINDOW = 100;
     /** The rate limit window for signed vote reports, in ms. */
     static final long REPORT_WINDOW = 1_000;
+    /** The pause between two signatures for read barriers, in ms. */
+    static final long BARRIER_PAUSE = 20;
 
     private Timers() {}
 }

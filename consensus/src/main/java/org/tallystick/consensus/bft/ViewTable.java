@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.tallystick.model.Hash;
 
 /** All views that are still relevant, starting with the view of the last final block. */
@@ -202,6 +203,14 @@ final class ViewTable {
     /** The slots above a view. */
     Collection<ViewSlot> above(long view) {
         return slots.tailMap(view, false).values();
+    }
+
+    /** The newest finalization and the highest notarization that is not final, as far as they are known and above a view. */
+    List<Certificate> highestAbove(long view) {
+        ViewSlot unfinal = hasUnfinal() ? peek(topNotarized) : null;
+        return Stream.of(newestFinalization(), unfinal == null ? null : unfinal.certificate(VoteKind.NOTARIZE))
+                .filter(certificate -> certificate != null && certificate.view() > view)
+                .toList();
     }
 
     /** The newest finalization known, or null. */

@@ -39,7 +39,9 @@ import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.internal.remote.DiscoveredCodecs;
+import org.tallystick.internal.remote.PositionToken;
 import org.tallystick.internal.remote.WebOrigins;
 import org.tallystick.internal.remote.WireCodec;
 import org.tallystick.internal.runtime.SystemRuntime;
@@ -144,6 +146,38 @@ public final class RemoteLedger implements LedgerClient {
         return session.forApplication(() -> session.range().thenApply(GatewaySession.ChainRange::head));
     }
 
+    @Override
+    public CompletableFuture<BlockRef> readBarrier() {
+        GatewayCall<BlockRef> call = GatewayCall.post(
+                "read-barrier", Bytes.EMPTY, (in, context) -> context.envelope().head());
+        return session.forApplication(() -> session.write(call).exceptionallyCompose(RemoteLedger::asOnANode));
+    }
+
+    /**
+     * {@inheritDoc}
+     *
+     * <p>Costs one request.
+     */
+    @Override
+    public CompletableFuture<String> positionToken() {
+        return latestBlock().thenApply(head -> PositionToken.of(chainId(), head).toString());
+    }
+
+    /**
+     * {@inheritDoc}
+     *
+     * <p>Completes as soon as one gateway has the block. Its response then binds all gateways, like that of any read.
+     */
+    @Override
+    public CompletableFuture<Void> awaitPosition(String token) {
+        PositionToken position = PositionToken.parse(token, chainId());
+        GatewayCall<ChainCursor.Status> call = GatewayCall.get(
+                        "positions/" + position, (in, context) -> WireCodec.readPositionStatus(in))
+                .conclusiveIf(ChainCursor.Status::isOnChain);
+        RetryDelays delays = new RetryDelays(session.runtime(), session.dispatcher());
+        return position.await(() -> read(call), delays, session.settings().timeout());
+    }
+
     /**
      * {@inheritDoc}
      *
@@ -196,10 +230,12 @@ public final class RemoteLedger implements LedgerClient {
 
     private static <T> CompletableFuture<T> asOnANode(Throwable failure) {
         Throwable cause = Throwables.unwrap(failure);
-        boolean isOfContract =
-                cause instanceof GatewayException refusal && refusal.reason().equals(QueryFailedException.CODE);
+        String reason = cause instanceof GatewayException refusal ? refusal.reason() : "";
+        if (reason.equals(QueryFailedException.CODE)) {
+            return CompletableFuture.failedFuture(new QueryFailedException(cause.getMessage(), null));
+        }
         return CompletableFuture.failedFuture(
-                isOfContract ? new QueryFailedException(cause.getMessage(), null) : cause);
+                reason.equals("NO_READ_BARRIER") ? new UnsupportedOperationException(cause.getMessage()) : cause);
     }
 
     /**

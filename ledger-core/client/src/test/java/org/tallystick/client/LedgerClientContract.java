@@ -71,6 +71,7 @@ import org.tallystick.fixtures.Pets;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.bootstrap.HttpGateway;
+import org.tallystick.internal.remote.PositionToken;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -131,6 +132,56 @@ abstract class LedgerClientContract {
     private SignedTransaction sign(AccountClient signer, Call<?> call) {
         ContractCodec codec = client.codecs().codec(call.getClass());
         return signer.signTransaction(codec.id(), codec.encode(call)).join();
+    }
+
+    @Test
+    void aReadBarrierCoversTheWritesOfOtherClientsAndWritesNoBlock() {
+        node.account(MUNICIPALITY).call(grant(8851)).join();
+        BlockRef written = node.head();
+
+        List<CompletableFuture<BlockRef>> barriers =
+                Stream.generate(client::readBarrier).limit(20).toList();
+
+        assertThat(barriers).allSatisfy(barrier -> assertThat(barrier.join()).isEqualTo(written));
+        assertThat(node.head()).isEqualTo(written);
+    }
+
+    @Test
+    void aPositionTokenIncludesOwnWritesAndPassesBetweenClients() {
+        String before = client.positionToken().join();
+        account.call(grant(8852)).join();
+        String after = client.positionToken().join();
+
+        assertThat(after).isNotEqualTo(before).isEqualTo(node.positionToken().join());
+        assertThat(after).matches("[A-Za-z0-9_-]{1,150}");
+        assertThat(node.awaitPosition(after)).succeedsWithin(Duration.ofMinutes(1));
+        assertThat(client.awaitPosition(before)).succeedsWithin(Duration.ofMinutes(1));
+    }
+
+    @Test
+    void aPositionTokenIsBoundToItsLedgerAndItsBlock() {
+        BlockRef head = node.head();
+        String foreign = new PositionToken(Hash.ZERO, head.height(), head.hash()).toString();
+        String forked = new PositionToken(node.chainId(), head.height(), Hash.ZERO).toString();
+
+        assertThatThrownBy(() -> client.awaitPosition("12")).hasMessageContaining("not a position token");
+        assertThatThrownBy(() -> client.awaitPosition(foreign))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("belongs to the ledger");
+        assertThatThrownBy(() -> client.awaitPosition(forked).join())
+                .hasCauseInstanceOf(HistoryMismatchException.class);
+    }
+
+    @Test
+    void aPositionTokenWaitsForItsHeightWithoutDelayingReads() {
+        String future = new PositionToken(node.chainId(), node.head().height() + 1, Hash.ZERO).toString();
+
+        CompletableFuture<Void> waiting = client.awaitPosition(future);
+
+        assertThat(client.latestBlock().join()).isEqualTo(node.head());
+        assertThat(waiting).isNotDone();
+        account.call(grant(8853)).join();
+        assertThatThrownBy(waiting::join).hasCauseInstanceOf(HistoryMismatchException.class);
     }
 
     @Test

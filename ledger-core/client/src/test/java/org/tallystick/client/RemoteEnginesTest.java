@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.tallystick.fixtures.Town.FAMILY;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalEvent;
+import org.tallystick.api.LedgerClient;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.consensus.poa.PoaEngine;
 import org.tallystick.consensus.poa.PoaSettings;
@@ -44,11 +46,17 @@ class RemoteEnginesTest extends RemoteFixture {
 
         assertThat(client.query(new Grants.Find(1)).join()).isPresent();
         assertThat(event.join().receipt().transactionId()).isEqualTo(id);
+        for (LedgerClient any : List.of(client, node)) {
+            assertThatThrownBy(any.readBarrier()::join)
+                    .hasCauseInstanceOf(UnsupportedOperationException.class)
+                    .hasMessageContaining("engine " + node.genesis().engine() + " has no read barrier");
+            any.awaitPosition(client.positionToken().join()).join();
+        }
         return id;
     }
 
     @Test
-    void proofOfAuthoritySupportsEverything() {
+    void proofOfAuthoritySupportsAllButTheReadBarrier() {
         RemoteLedger client = connectTo(new PoaEngine(), new PoaSettings(5, 300).encode());
         Hash id = callQueryAndSubscribe(client);
 
@@ -57,7 +65,7 @@ class RemoteEnginesTest extends RemoteFixture {
     }
 
     @Test
-    void proofOfWorkSupportsAllButProofs() {
+    void proofOfWorkAlsoLacksProofs() {
         RemoteLedger client =
                 connectTo(new PowEngine(), PowSettings.of(1, 300, 10_000, 1_000).encode());
         Hash id = callQueryAndSubscribe(client);

@@ -293,6 +293,21 @@ public final class Tallystick implements Ledger {
     }
 
     @Override
+    public CompletableFuture<BlockRef> readBarrier() {
+        return node.readBarrier();
+    }
+
+    @Override
+    public CompletableFuture<String> positionToken() {
+        return node.positionToken();
+    }
+
+    @Override
+    public CompletableFuture<Void> awaitPosition(String token) {
+        return node.awaitPosition(token);
+    }
+
+    @Override
     public <V> CompletableFuture<KeyHistory<V>> history(HistoryQuery<V> query) {
         return node.history(query);
     }

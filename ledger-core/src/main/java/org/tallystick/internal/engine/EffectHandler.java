@@ -32,6 +32,8 @@ public record EffectHandler(
         TransactionBroadcaster broadcaster,
         ParallelSignatureVerifier parallelVerifier,
         EvidencePool evidencePool,
+        BackgroundSigner signer,
+        ReadBarriers barriers,
         Executor workers) {
     private static final int MAX_INLINE_SIGNATURES = 4;
 
@@ -79,6 +81,10 @@ public record EffectHandler(
         } else if (effect instanceof Effect.Compute compute) {
             workers.execute(() -> driver.post(
                     new EngineEvent.Computed(compute.request(), compute.work().get())));
+        } else if (effect instanceof Effect.Sign sign) {
+            signer.sign(sign, driver::post);
+        } else if (effect instanceof Effect.CompleteBarrier barrier) {
+            barriers.onCompleted(barrier.nonce());
         } else if (effect instanceof Effect.CatchUp catchUp) {
             synchronizer.catchUp(catchUp.from(), catchUp.height());
         } else if (effect instanceof Effect.RebroadcastPending) {

@@ -28,6 +28,7 @@ import org.tallystick.codec.ConfigCodec;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.engine.ReadBarriers;
 import org.tallystick.internal.mempool.LocallySigned;
 import org.tallystick.internal.query.AccountLanes;
 import org.tallystick.internal.query.FeePolicy;
@@ -36,6 +37,7 @@ import org.tallystick.internal.query.PollingKeeper;
 import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.internal.query.SigningAccountClient;
 import org.tallystick.internal.query.SigningBackend;
+import org.tallystick.internal.remote.PositionToken;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
@@ -241,6 +243,31 @@ final class LedgerNode implements Ledger {
     public CompletableFuture<BlockRef> latestBlock() {
         return supervisor.read(
                 parts -> CompletableFuture.completedFuture(parts.chain().head().ref()));
+    }
+
+    @Override
+    public CompletableFuture<BlockRef> readBarrier() {
+        if (!supervisor.engine().supportsReadBarrier()) {
+            return CompletableFuture.failedFuture(new UnsupportedOperationException("the consensus engine "
+                    + supervisor.engine().name()
+                    + " has no read barrier; to read another client's writes, use its position token"));
+        }
+        // Unlike a read, it needs a node that takes part in the network.
+        return supervisor.change(parts -> parts.barriers()
+                .request()
+                .thenApply(completed -> parts.chain().head().ref()));
+    }
+
+    @Override
+    public CompletableFuture<String> positionToken() {
+        return latestBlock().thenApply(head -> PositionToken.of(chainId(), head).toString());
+    }
+
+    @Override
+    public CompletableFuture<Void> awaitPosition(String token) {
+        PositionToken position = PositionToken.parse(token, chainId());
+        return position.await(
+                () -> supervisor.read(parts -> position.cursor().check(this)), retryDelays(), ReadBarriers.TIMEOUT);
     }
 
     @Override

@@ -36,12 +36,14 @@ import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.SnapshotStagingArea;
 import org.tallystick.internal.chain.StoreVerifier;
 import org.tallystick.internal.diagnosis.ReportExchange;
+import org.tallystick.internal.engine.BackgroundSigner;
 import org.tallystick.internal.engine.CompactSender;
 import org.tallystick.internal.engine.ConsensusDriver;
 import org.tallystick.internal.engine.DurableEffectQueue;
 import org.tallystick.internal.engine.EffectHandler;
 import org.tallystick.internal.engine.EvidencePool;
 import org.tallystick.internal.engine.ForkDetector;
+import org.tallystick.internal.engine.ReadBarriers;
 import org.tallystick.internal.engine.RetryingSigner;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.BlockState;
@@ -154,6 +156,7 @@ public final class NodeFactory {
     private CompactSender compactor;
     private HealthMonitor health;
     private PeerMessageRouter router;
+    private ReadBarriers barriers;
 
     private NodeFactory(NodeConfig config, Retention retention, NodeSupervisor supervisor) {
         this.config = config;
@@ -556,6 +559,7 @@ public final class NodeFactory {
     }
 
     private void runEngine() {
+        barriers = new ReadBarriers(runtime, driver::post);
         EffectHandler effects = new EffectHandler(
                 config.verifier(),
                 compactor,
@@ -568,6 +572,8 @@ public final class NodeFactory {
                 broadcaster,
                 new ParallelSignatureVerifier(runtime.serial("votes"), 1), // never behind transactions
                 evidence,
+                new BackgroundSigner(config.validatorKeys(), runtime.serial("signer")),
+                barriers,
                 runtime.parallel());
         driver.connect(
                 new DurableEffectQueue(
@@ -618,6 +624,7 @@ public final class NodeFactory {
                 recovery,
                 repairer,
                 pruning,
+                barriers,
                 new CallbackDispatcher(supervisor.callbacks()),
                 changes);
         whenActive(() -> startMaintenance(parts));

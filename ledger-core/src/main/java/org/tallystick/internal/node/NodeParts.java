@@ -11,6 +11,7 @@ import org.tallystick.internal.block.GovernanceRecovery;
 import org.tallystick.internal.chain.DivergenceStore;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.engine.EvidencePool;
+import org.tallystick.internal.engine.ReadBarriers;
 import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
@@ -61,6 +62,7 @@ record NodeParts(
         GovernanceRecovery recovery,
         StoreRepairer repairer,
         PruningTask pruning,
+        ReadBarriers barriers,
         CallbackDispatcher reads,
         CallbackDispatcher changes) {
     private static final Duration MAINTENANCE_INTERVAL = Duration.ofMillis(500);

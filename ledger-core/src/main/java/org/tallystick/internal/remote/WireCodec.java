@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.HistoryMismatchException;
 import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.KeyChange;
@@ -239,6 +240,27 @@ public final class WireCodec {
             case 2 -> new TransactionStatus.Pending();
             case 3 -> new TransactionStatus.Dropped(readLine(in));
             case 4 -> new TransactionStatus.Unknown();
+            default -> throw unknown("status");
+        };
+    }
+
+    /** Writes how a position token relates to a node's chain. Pruning does not matter to a read. */
+    public static void write(ChainCursor.Status status, CanonicalWriter out) {
+        out.u8(
+                switch (status) {
+                    case RESUMABLE, PRUNED -> 1;
+                    case AHEAD -> 2;
+                    case UNVERIFIABLE -> 3;
+                    case DIVERGED -> 4;
+                });
+    }
+
+    public static ChainCursor.Status readPositionStatus(CanonicalReader in) throws MalformedException {
+        return switch (in.u8("status")) {
+            case 1 -> ChainCursor.Status.RESUMABLE;
+            case 2 -> ChainCursor.Status.AHEAD;
+            case 3 -> ChainCursor.Status.UNVERIFIABLE;
+            case 4 -> ChainCursor.Status.DIVERGED;
             default -> throw unknown("status");
         };
     }

@@ -79,6 +79,12 @@ public interface ConsensusEngine {
         return false;
     }
 
+    /** Whether the protocol handles {@link EngineEvent.ReadBarrier}; false by default, and a node then refuses read barriers. */
+    @Experimental
+    default boolean supportsReadBarrier() {
+        return false;
+    }
+
     /** Verifies evidence that {@link Effect.ReportEquivocation} reported on any node; by default rejects all. Stateless. */
     @Experimental
     default EvidenceVerifier evidenceVerifier() {

@@ -7,6 +7,7 @@ import org.tallystick.crypto.SignatureCheck;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
 import org.tallystick.spi.storage.SigningPosition;
 import org.tallystick.support.Experimental;
 
@@ -116,6 +117,18 @@ public sealed interface Effect {
      * @param work a pure function of its captured inputs, without clock, randomness or shared state; must not throw
      */
     record Compute(long request, Supplier<Bytes> work) implements Effect {}
+
+    /**
+     * Sign a message that is not a vote, off the engine thread; completes with {@link EngineEvent.Signed}. A key in an HSM then
+     * delays no event, and its outage does not stop the node. Requests are served one at a time, so the engine must bound them.
+     *
+     * @param key one of the {@linkplain EngineContext#signers voting keys}
+     * @param message as {@link org.tallystick.crypto.SigningDomain} lays it out
+     */
+    record Sign(long request, PublicKey key, Bytes message) implements Effect {}
+
+    /** Complete a {@link EngineEvent.ReadBarrier}: this node has every block that was final anywhere when its nonce was created. */
+    record CompleteBarrier(Hash nonce) implements Effect {}
 
     /**
      * Commit a checked block and its ancestors as final; completes with {@link EngineEvent.Finalized}.

@@ -103,6 +103,22 @@ public sealed interface EngineEvent {
     /** The result of {@link Effect.Compute}. */
     record Computed(long request, Bytes result) implements EngineEvent {}
 
+    /**
+     * The result of {@link Effect.Sign}.
+     *
+     * @param signature empty if the key is unavailable
+     */
+    record Signed(long request, Optional<Bytes> signature) implements EngineEvent {}
+
+    /**
+     * The application waits for a read barrier; the engine responds with {@link Effect.CompleteBarrier}. Sent only to an engine
+     * that {@linkplain ConsensusEngine#supportsReadBarrier supports it}. The node repeats the event with backoff while it waits,
+     * so that the engine can retransmit.
+     *
+     * @param nonce unpredictable; a new one replaces the previous barrier
+     */
+    record ReadBarrier(Hash nonce) implements EngineEvent {}
+
     /** A timer fired. Not sent for cancelled or replaced timers. */
     record TimerFired(int timer) implements EngineEvent {}
 

@@ -24,6 +24,7 @@ abstract class BftByzantineBehaviour implements ConsensusProtocol {
     BftMessageCodec codec;
     private final ConsensusProtocol honest;
     private Consumer<Effect> effects = effect -> {};
+    private NodeId sender; // of the message that is being handled
 
     BftByzantineBehaviour(ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator random) {
         this.honest = honest;
@@ -56,6 +57,7 @@ abstract class BftByzantineBehaviour implements ConsensusProtocol {
             }
         });
         if (event instanceof EngineEvent.Received received && committee.isMember()) {
+            sender = received.from();
             items(received.message()).forEach(this::onReceived);
         }
     }
@@ -89,6 +91,11 @@ abstract class BftByzantineBehaviour implements ConsensusProtocol {
         if (to != committee.self()) {
             effects.accept(new Effect.Send(node(to), codec.encode(item)));
         }
+    }
+
+    /** Responds to the node that has delivered the current item. */
+    void reply(Item item) {
+        effects.accept(new Effect.Send(sender, codec.encode(item)));
     }
 
     void sendToAll(Item item) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import org.tallystick.crypto.Signer;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.consensus.ConsensusProtocol;
 import org.tallystick.spi.consensus.EngineContext;
@@ -12,7 +13,7 @@ import org.tallystick.testkit.sim.byzantine.ByzantineBehaviour;
 
 /**
  * Makes certificates out of too little: of fewer votes than a quorum, of one vote many times, of its own signature in
- * the names of others, of votes for something else; and denies what it knows of others' votes.
+ * the names of others, of votes for something else; and denies what it knows of others' votes and of notarizations.
  */
 record Forging() implements ByzantineBehaviour {
     @Override
@@ -52,6 +53,21 @@ record Forging() implements ByzantineBehaviour {
                 int other = (committee.self() + 1) % committee.size();
                 Bytes signature = committee.sign(denial).signature();
                 sendTo(query.validator(), new Item.SignedVoteReport(denial, other, signature));
+            } else if (item instanceof Item.BarrierQuery query) {
+                lieAbout(query);
+            }
+        }
+
+        /** Reports that nothing is notarized, or a view that never comes, in its own name and in another's. */
+        private void lieAbout(Item.BarrierQuery query) {
+            long view = random.nextInt(4) == 0 ? Limits.MAX_VIEW : 0;
+            Signer key = context.signers().stream()
+                    .filter(held -> held.publicKey().equals(committee.key(committee.self())))
+                    .findFirst()
+                    .orElseThrow();
+            for (int reporter : List.of(committee.self(), someone())) {
+                Item.BarrierReport lie = new Item.BarrierReport(reporter, view, List.of(query.nonce()), Bytes.EMPTY);
+                reply(lie.withSignature(key.sign(committee.message(lie).toArray())));
             }
         }
 

@@ -32,6 +32,8 @@ public final class BftCases {
                         new Item.VoteQuery(0, 1, vote.signature()),
                         report,
                         new Item.SignedVoteReport(report, 0, vote.signature()),
+                        new Item.BarrierQuery(0, Hash.ZERO, 1),
+                        new Item.BarrierReport(0, 1, List.of(Hash.ZERO), vote.signature()),
                         new Item.EpochQuery(),
                         new Item.EpochReport()))));
         return List.of(

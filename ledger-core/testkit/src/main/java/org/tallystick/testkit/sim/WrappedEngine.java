@@ -56,6 +56,11 @@ record WrappedEngine(ConsensusEngine engine, BiFunction<ConsensusProtocol, Engin
     }
 
     @Override
+    public boolean supportsReadBarrier() {
+        return engine.supportsReadBarrier();
+    }
+
+    @Override
     public EvidenceVerifier evidenceVerifier() {
         return engine.evidenceVerifier();
     }

@@ -10,6 +10,8 @@ enum RouteClass {
     PUBLIC(
             "GET /health/(live|ready)",
             "GET /v1/(genesis|contracts|openapi.json|encoded/ledger|encoded/head)",
+            "GET /v1/(position|encoded/positions/[^/]+)",
+            "POST /v1/(encoded/)?read-barrier",
             "GET /v1/proofs/(epochs|schemas/[^/]+|history/[^/]+|anchors/[^/]+)",
             "POST /v1/(transactions|checks|packages|encoded/transactions|encoded/submissions|encoded/sequence-proofs|deposits/.+)",
             "\\w+ /relay/.+"),

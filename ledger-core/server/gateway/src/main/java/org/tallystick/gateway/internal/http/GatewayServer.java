@@ -28,6 +28,7 @@ import org.tallystick.gateway.internal.routes.HistoryRoute;
 import org.tallystick.gateway.internal.routes.ListRoutes;
 import org.tallystick.gateway.internal.routes.NodeRoutes;
 import org.tallystick.gateway.internal.routes.PackageRoute;
+import org.tallystick.gateway.internal.routes.PositionRoutes;
 import org.tallystick.gateway.internal.routes.ProofRoutes;
 import org.tallystick.gateway.internal.routes.ReleaseRoutes;
 import org.tallystick.gateway.internal.routes.Route;
@@ -105,6 +106,7 @@ final class GatewayServer implements HiddenLedgerFilter.HiddenLedger {
         routes.addAll(new DraftRoutes(ledger, authorizer).routes());
         routes.addAll(nodeRoutes.routes(authorizer));
         routes.addAll(new ChainRoutes(ledger, authorizer).routes());
+        routes.addAll(new PositionRoutes(ledger).routes());
         routes.addAll(new ProofRoutes(ledger).routes(authorizer));
         routes.addAll(contractRoutes.routes());
         routes.addAll(new EncodedRoutes(ledger, budgets, authorizer, contractRoutes).routes());

@@ -149,6 +149,9 @@ public final class Documents {
     /** The genesis in its canonical encoding and as the text of a genesis file. */
     public record GenesisDocument(Hash chainId, Bytes encoded, String text) {}
 
+    /** A node's latest block. Send the height in the header {@code Ledger-Min-Height}, and give the token to other clients. */
+    public record ReadPosition(long height, Hash hash, String token) {}
+
     // Accounts and transactions
 
     /** An account; {@code keys} is empty while it has only its first key. */

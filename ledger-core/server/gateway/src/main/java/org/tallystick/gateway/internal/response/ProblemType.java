@@ -206,6 +206,14 @@ public enum ProblemType {
      */
     WRONG_CHAIN(HttpStatus.MISDIRECTED_REQUEST),
     /**
+     * The ledger's consensus engine has no read barrier.
+     *
+     * <p>Retry: no.
+     *
+     * <p>Remedy: Pass on the writer's position token instead.
+     */
+    NO_READ_BARRIER(HttpStatus.UNPROCESSABLE_CONTENT),
+    /**
      * The client has exceeded its rate limit.
      *
      * <p>Retry: yes.
