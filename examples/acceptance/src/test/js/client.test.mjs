@@ -77,6 +77,22 @@ test('calls at the same time become final, are proven, and stream once each', as
   assert.deepEqual((await client.proveBlock(0)).signers, ['Town hall']);
 });
 
+test('a value is read as of a height or a time', async () => {
+  const { receipt } = await client.call('grants', 'Give', grant(900, family.account, 'then'));
+  const height = BigInt(receipt.height);
+  const { changes } = await client.history('grants', 'given', 900);
+  const time = new Date(changes[0].time);
+
+  for (const asOf of [{ height }, { time }]) {
+    assert.equal((await client.valueAsOf('grants', 'given', 900, asOf)).value.note, 'then');
+  }
+  for (const asOf of [{ height: height - 1n }, { time: new Date(time.getTime() - 1) }]) {
+    assert.deepEqual(await client.valueAsOf('grants', 'given', 900, asOf), { exists: false });
+  }
+  await assert.rejects(client.valueAsOf('grants', 'given', 900, { height: height + 99n }), { reason: 'NOT_FINAL_YET' });
+  await assert.rejects(client.valueAsOf('grants', 'given', 900, {}), { reason: 'MALFORMED' });
+});
+
 test('a statement signed here counts once', async () => {
   const fields = { number: 8, validUntil: new Date('2077-01-01') };
   const consent = await signStatement(client.chainId, await client.schema('grants'), 'Consent', fields, [family]);

@@ -414,6 +414,22 @@ test('the limit and the question of a payment count, also as members of a class'
   await assert.rejects(client.call('token', 'Issue', ISSUE), { reason: 'FEE_DECLINED' });
 });
 
+test('an earlier value is requested by height or time, and an unknown one is an error', async (context) => {
+  const answers = [Response.json({ exists: true, value: '5' }), problem(404, 'NOT_FINAL_YET'), problem(410, 'PRUNED')];
+  const { client, requests } = await clientWith(context, ...answers);
+  const holding = { asset: 'ab'.repeat(32), account: KEY_B.account };
+
+  assert.deepEqual(await client.valueAsOf('token', 'balances', holding, { height: 0 }), { exists: true, value: '5' });
+  await assert.rejects(client.valueAsOf('token', 'balances', holding, { time: new Date(1) }), {
+    reason: 'NOT_FINAL_YET',
+  });
+  await assert.rejects(client.valueAsOf('token', 'balances', holding, { height: 1n }), { reason: 'PRUNED' });
+
+  assert.equal(requests[0].url.pathname, '/v1/contracts/token/history/balances/value');
+  assert.equal(requests[0].url.search, `?encodedKey=${holding.asset}${holding.account}&height=0`);
+  assert.equal(requests[1].url.searchParams.get('time'), '1970-01-01T00:00:00.001Z');
+});
+
 test('the history of a key is requested with its encoding, and a wrong key is rejected before any request', async (context) => {
   const page = { changes: [{ value: '5' }], recordedFrom: '0', truncated: false };
   const { client, requests } = await clientWith(context, Response.json(page));

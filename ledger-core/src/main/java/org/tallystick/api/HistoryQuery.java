@@ -15,7 +15,8 @@ import org.tallystick.schema.decoder.SchemaDecoder;
 import org.tallystick.support.Experimental;
 
 /**
- * Selects one page of the {@linkplain KeyHistory history} of a key. Immutable.
+ * Selects one page of the {@linkplain KeyHistory history} of a key, or the key of an {@linkplain LedgerClient#valueAsOf as-of
+ * read}. Immutable.
  *
  * @param <V> the values of the table
  */
@@ -157,7 +158,7 @@ public final class HistoryQuery<V> {
     public KeyHistory<V> decode(KeyHistory<Bytes> encoded) {
         List<KeyChange<V>> changes = encoded.changes().stream()
                 .map(change -> new KeyChange<>(
-                        change.value().map(value -> decode(value, change.height())),
+                        change.value().map(value -> decode(value, AsOf.height(change.height()))),
                         change.origin(),
                         change.transaction(),
                         change.sender(),
@@ -167,13 +168,15 @@ public final class HistoryQuery<V> {
         return new KeyHistory<>(changes, encoded.next(), encoded.recordedFrom(), encoded.gaps());
     }
 
-    private V decode(Bytes value, long height) {
+    /** Like {@link #decode(KeyHistory)}, for the value that the key had as of a height or a time. */
+    @Experimental
+    public V decode(Bytes value, AsOf asOf) {
         try {
             return subject.values().decode(value);
         } catch (MalformedException e) {
             throw new LedgerException(
-                    "this application cannot decode the value that block " + height + " wrote to table " + table()
-                            + " of " + contract() + ": " + e.getMessage()
+                    "this application cannot decode the value in table " + table()
+                            + " of " + contract() + " as of " + asOf + ": " + e.getMessage()
                             + ". Build it with the classes of the contract's active version",
                     e);
         }

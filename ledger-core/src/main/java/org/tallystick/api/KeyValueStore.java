@@ -12,6 +12,7 @@ import org.tallystick.contract.store.KeyValueContract.KeyChanged;
 import org.tallystick.contract.store.KeyValueContract.VersionMismatch;
 import org.tallystick.contract.store.StoreRecords;
 import org.tallystick.contract.store.WriteAccess;
+import org.tallystick.internal.text.TextBounds;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.proof.KeyValueProof;
@@ -114,6 +115,16 @@ public final class KeyValueStore {
     }
 
     /**
+     * Returns a key as it was at a height or a time; empty if it did not exist. It reads the key's history, and fails as
+     * {@link LedgerClient#valueAsOf(HistoryQuery, AsOf)} does.
+     */
+    public CompletableFuture<Optional<KeyValue>> get(String key, AsOf asOf) {
+        return ledger.valueAsOf(historyQuery(key), asOf)
+                .thenApply(found -> found.map(entry -> new KeyValue(
+                        key, entry.content(), entry.version(), entry.owner(), entry.sender(), entry.time())));
+    }
+
+    /**
      * Returns the first page of the keys with a prefix and their values, in the order of their UTF-8 bytes.
      *
      * @param prefix empty for all keys
@@ -147,6 +158,7 @@ public final class KeyValueStore {
     }
 
     private HistoryQuery<KeyValueContract.Entry> historyQuery(String key) {
+        TextBounds.requireUtf8(key, 1, KeyValueContract.MAX_KEY, "a key");
         return HistoryQuery.of(CONTRACT.entries(), new KeyValueContract.Key(name, key));
     }
 

@@ -137,6 +137,26 @@ public interface LedgerClient extends AutoCloseable {
     <V> CompletableFuture<KeyHistory<V>> history(HistoryQuery<V> query);
 
     /**
+     * Reads the value that a key had at a height or a time. See {@link #valueAsOf(HistoryQuery, AsOf)}.
+     *
+     * @param table from any instance of the contract
+     */
+    default <K, V> CompletableFuture<Optional<V>> valueAsOf(StateMap<K, V> table, K key, AsOf asOf) {
+        return valueAsOf(HistoryQuery.of(table, key), asOf);
+    }
+
+    /**
+     * Reads the value that a key had after a final block, from its history. The cost does not depend on the number of changes.
+     * The result has no proof.
+     *
+     * @param key names the table and the key; its limit and cursor have no effect
+     * @return empty only if the key is known to have had no value. Fails with {@link HistoryUnavailableException} if the height or
+     *     time is not final yet, or the node lacks the history that decides it; with {@link IllegalArgumentException} for an
+     *     unknown contract or table, or a malformed key
+     */
+    <V> CompletableFuture<Optional<V>> valueAsOf(HistoryQuery<V> key, AsOf asOf);
+
+    /**
      * Delivers each event of the given type from final blocks, once and in order. The listener may block, which delays only
      * this subscription. If the position's block is not in the ledger's history, the subscription
      * {@linkplain Subscription#ended() ends} with {@link HistoryMismatchException} and delivers nothing.

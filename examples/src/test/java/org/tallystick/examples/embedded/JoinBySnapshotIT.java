@@ -1,11 +1,13 @@
 package org.tallystick.examples.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.AsOf;
+import org.tallystick.api.HistoryQuery;
+import org.tallystick.api.HistoryUnavailableException;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.AccountCodec;
@@ -128,6 +133,29 @@ class JoinBySnapshotIT {
             joined.close();
             Ledger again = cluster.start(4, builder -> builder);
             assertThat(again.head().height()).isGreaterThanOrEqualTo(after);
+            checkAsOfReads(again, cluster.node(0), new TokenContract.Holding(asset, account.id()), after);
+        }
+    }
+
+    /** The joined node has no historical state, so it cannot know a value from the start of its gap until the key's next change. */
+    private static void checkAsOfReads(Ledger joined, Ledger complete, TokenContract.Holding holding, long last) {
+        var balance = HistoryQuery.of(new TokenContract().balances(), holding);
+        var history = joined.history(balance).join();
+        long snapshot = history.gaps().get(0).to();
+        long nextChange = history.changes().get(history.changes().size() - 1).height();
+        assertThat(joined.valueAsOf(balance, AsOf.height(last)).join()).isPresent();
+        for (long height = 0; height <= last; height++) {
+            Instant time = complete.chain().block(height).join().orElseThrow().timestamp();
+            for (AsOf asOf : List.of(AsOf.height(height), AsOf.time(time))) {
+                if (height == 0 || height >= nextChange) {
+                    assertThat(joined.valueAsOf(balance, asOf).join())
+                            .isEqualTo(complete.valueAsOf(balance, asOf).join());
+                } else {
+                    assertThatThrownBy(joined.valueAsOf(balance, asOf)::join)
+                            .hasCauseInstanceOf(HistoryUnavailableException.class)
+                            .hasMessageContaining("complete only from block " + (snapshot + 1));
+                }
+            }
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.AsOf;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.api.ContractCodecs;
@@ -201,9 +202,8 @@ public final class RemoteLedger implements LedgerClient {
      */
     @Override
     public <V> CompletableFuture<KeyHistory<V>> history(HistoryQuery<V> query) {
-        String path = "history/" + query.contract() + "/" + URLEncoder.encode(query.table(), StandardCharsets.UTF_8);
         Bytes body = WireCodec.encode(out -> WireCodec.write(query, out));
-        return read(GatewayCall.post(path, body, (in, context) -> WireCodec.readHistoryAnswer(in))
+        return read(GatewayCall.post(pathOf(query), body, (in, context) -> WireCodec.readHistoryAnswer(in))
                         .large()
                         .conclusiveIf(answer ->
                                 answer.page().filter(RemoteLedger::omitsNothing).isPresent()))
@@ -211,6 +211,27 @@ public final class RemoteLedger implements LedgerClient {
                     query.resolve(codecs.schemas()); // only now are the schemas known to be current
                     return query.decode(answer.pageOrThrow());
                 });
+    }
+
+    /**
+     * {@inheritDoc}
+     *
+     * <p>If a gateway cannot decide the value, the client asks each other available one. If none can, it reports the first reason.
+     */
+    @Override
+    public <V> CompletableFuture<Optional<V>> valueAsOf(HistoryQuery<V> key, AsOf asOf) {
+        Bytes body = WireCodec.encode(out -> WireCodec.write(new WireCodec.AsOfRequest(key.key(), asOf), out));
+        return read(GatewayCall.post(pathOf(key) + "/value", body, (in, context) -> WireCodec.readAsOfAnswer(in))
+                        .large()
+                        .conclusiveIf(answer -> answer.failure().isEmpty()))
+                .thenApply(answer -> {
+                    key.resolve(codecs.schemas()); // as in history
+                    return answer.valueOrThrow().map(value -> key.decode(value, asOf));
+                });
+    }
+
+    private static String pathOf(HistoryQuery<?> query) {
+        return "history/" + query.contract() + "/" + URLEncoder.encode(query.table(), StandardCharsets.UTF_8);
     }
 
     private static boolean omitsNothing(KeyHistory<Bytes> page) {

@@ -7,10 +7,15 @@ import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -26,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.AppendOnlyLog;
+import org.tallystick.api.AsOf;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.CallBatch;
 import org.tallystick.api.CallOutcome;
@@ -34,6 +40,7 @@ import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalEvent;
 import org.tallystick.api.HistoryMismatchException;
 import org.tallystick.api.HistoryQuery;
+import org.tallystick.api.HistoryUnavailableException;
 import org.tallystick.api.KeyChange;
 import org.tallystick.api.KeyHistory;
 import org.tallystick.api.KeyValueStore;
@@ -61,6 +68,7 @@ import org.tallystick.contract.Deposit;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.attachments.AttachmentRecords;
+import org.tallystick.contract.store.KeyValue;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.LogContract;
 import org.tallystick.contract.store.LogEntry;
@@ -534,6 +542,64 @@ abstract class LedgerClientContract {
         assertThatThrownBy(client.history(query.after("1.1." + Hash.ZERO))::join)
                 .hasCauseInstanceOf(HistoryMismatchException.class);
         assertThatThrownBy(client.history(HistoryQuery.encoded(grants, "absent", key))::join)
+                .hasCauseInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void aStoreIsReadAsOfEveryHeightAndTimeAsItWasThen() {
+        long seed = System.nanoTime();
+        System.out.println("seed " + seed);
+        Random random = new Random(seed);
+        KeyValueStore store = client.keyValueStore("as-of").as(account);
+        List<String> keys = List.of("a", "b", "c");
+        Map<String, String> model = new HashMap<>();
+        Map<BlockRef, Map<String, String>> modelByBlock = new HashMap<>();
+        for (int round = 0; round < 12; round++) {
+            modelByBlock.put(client.latestBlock().join(), Map.copyOf(model));
+            List<CompletableFuture<?>> writes = new ArrayList<>(List.of(store.put("other", "makes a block")));
+            for (int i = random.nextInt(6); i > 0; i--) { // these share batches
+                String key = keys.get(random.nextInt(keys.size()));
+                String text = round + "." + i;
+                boolean deletes = random.nextInt(3) == 0;
+                writes.add(deletes ? store.delete(key) : store.put(key, text));
+                model.compute(key, (same, old) -> deletes ? null : text);
+            }
+            writes.forEach(CompletableFuture::join);
+        }
+
+        modelByBlock.forEach((block, then) -> {
+            Instant nextTime =
+                    node.chain().block(block.height() + 1).join().orElseThrow().timestamp();
+            for (AsOf asOf : List.of(
+                    AsOf.height(block.height()), AsOf.time(block.timestamp()), AsOf.time(nextTime.minusNanos(1)))) {
+                keys.forEach(key -> assertThat(store.get(key, asOf).join().map(KeyValue::text))
+                        .as("%s as of %s", key, asOf)
+                        .isEqualTo(Optional.ofNullable(then.get(key))));
+            }
+        });
+        AsOf latest = AsOf.height(client.latestBlock().join().height());
+        assertThat(store.get("other", latest).join())
+                .isEqualTo(store.get("other").join());
+    }
+
+    @Test
+    void anAsOfReadThatIsNotFinalOrIsInvalidFails() {
+        KeyValueStore store = client.keyValueStore("never-written");
+        Instant tomorrow = client.latestBlock().join().timestamp().plus(Duration.ofDays(1));
+
+        for (AsOf future : List.of(AsOf.height(Long.MAX_VALUE), AsOf.time(tomorrow))) {
+            assertThatThrownBy(store.get("key", future)::join)
+                    .cause()
+                    .isInstanceOfSatisfying(
+                            HistoryUnavailableException.class,
+                            unavailable ->
+                                    assertThat(unavailable.isNotFinalYet()).isTrue());
+        }
+        assertThat(store.get("key", AsOf.time(Instant.EPOCH.minusSeconds(1))).join())
+                .isEmpty();
+        assertThatThrownBy(() -> store.get("", AsOf.height(0))).isInstanceOf(IllegalArgumentException.class);
+        HistoryQuery<Bytes> unknownTable = HistoryQuery.encoded(KeyValueContract.ID, "absent", Bytes.EMPTY);
+        assertThatThrownBy(client.valueAsOf(unknownTable, AsOf.height(0))::join)
                 .hasCauseInstanceOf(IllegalArgumentException.class);
     }
 

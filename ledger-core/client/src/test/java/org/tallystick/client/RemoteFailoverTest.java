@@ -1,6 +1,7 @@
 package org.tallystick.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.tallystick.fixtures.Town.FAMILY;
 
 import java.io.IOException;
@@ -13,11 +14,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.AsOf;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.api.ContractRefs;
+import org.tallystick.api.HistoryUnavailableException;
+import org.tallystick.api.KeyValueStore;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerClient;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
+import org.tallystick.api.Retention;
 import org.tallystick.api.Subscription;
+import org.tallystick.contract.store.KeyValue;
+import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.Pets;
@@ -64,6 +73,36 @@ class RemoteFailoverTest extends RemoteFixture {
         RemoteLedger patient = connect(second.uri(), proxy.uri());
         second.close();
         assertThat(patient.query(new Grants.Find(1)).join()).isPresent();
+    }
+
+    @Test
+    void anAsOfReadThatOneGatewayCannotDecideGoesToTheOthers() {
+        UnaryOperator<Genesis.Builder> withStores = genesis -> genesis.contract(KeyValueContract.ID, 1);
+        node = keep(Town.node(directory.resolve("pruned"), withStores)
+                .retention(Retention.ofBlocks(Retention.MIN_BLOCKS).withoutHistoricalState())
+                .service(first.publicScope(""))
+                .open());
+        node.ready().join();
+        Ledger other = keep(Town.node(directory.resolve("other"), withStores)
+                .service(second.publicScope(""))
+                .open());
+        other.ready().join();
+        for (LedgerClient ledger : List.of(node, other)) {
+            KeyValueStore store = ledger.keyValueStore("prices").as(ledger.account(FAMILY));
+            for (int i = 0; i < Retention.MIN_BLOCKS + 5; i++) {
+                store.put("apple", Integer.toString(i)).join();
+            }
+        }
+        AsOf pruned = AsOf.height(1);
+
+        assertThatThrownBy(connect(first.uri()).keyValueStore("prices").get("apple", pruned)::join)
+                .cause()
+                .isInstanceOfSatisfying(
+                        HistoryUnavailableException.class,
+                        unavailable -> assertThat(unavailable.isNotFinalYet()).isFalse());
+        RemoteLedger both = connect(first.uri(), second.uri());
+        assertThat(both.keyValueStore("prices").get("apple", pruned).join().map(KeyValue::text))
+                .contains("0");
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.AppendOnlyLog;
+import org.tallystick.api.AsOf;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.Health;
 import org.tallystick.api.HistoryQuery;
@@ -310,6 +311,11 @@ public final class Tallystick implements Ledger {
     @Override
     public <V> CompletableFuture<KeyHistory<V>> history(HistoryQuery<V> query) {
         return node.history(query);
+    }
+
+    @Override
+    public <V> CompletableFuture<Optional<V>> valueAsOf(HistoryQuery<V> key, AsOf asOf) {
+        return node.valueAsOf(key, asOf);
     }
 
     @Override

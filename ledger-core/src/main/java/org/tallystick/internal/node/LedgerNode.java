@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.AppendOnlyLog;
+import org.tallystick.api.AsOf;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.Health;
 import org.tallystick.api.HistoryQuery;
@@ -159,6 +160,11 @@ final class LedgerNode implements Ledger {
     @Override
     public <V> CompletableFuture<KeyHistory<V>> history(HistoryQuery<V> query) {
         return state.history(query);
+    }
+
+    @Override
+    public <V> CompletableFuture<Optional<V>> valueAsOf(HistoryQuery<V> key, AsOf asOf) {
+        return state.valueAsOf(key, asOf);
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.tallystick.api.AsOf;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.ContractCodecs;
 import org.tallystick.api.HistoryQuery;
@@ -152,13 +153,21 @@ final class NodeState implements LedgerState {
     /** See {@link org.tallystick.api.LedgerClient#history(HistoryQuery)}. */
     <V> CompletableFuture<KeyHistory<V>> history(HistoryQuery<V> query) {
         return supervisor.read(node -> node.queries()
-                .history(
-                        () -> StateKey.of(
-                                query.contract(),
-                                query.resolve(schemas.of(node.chain()).decoders())),
-                        query.after(),
-                        query.limit())
+                .history(() -> keyOf(query, node), query.after(), query.limit())
                 .thenApply(query::decode));
+    }
+
+    /** See {@link org.tallystick.api.LedgerClient#valueAsOf(HistoryQuery, AsOf)}. */
+    <V> CompletableFuture<Optional<V>> valueAsOf(HistoryQuery<V> query, AsOf asOf) {
+        Objects.requireNonNull(asOf, "asOf");
+        return supervisor.read(node -> node.queries()
+                .valueAsOf(() -> keyOf(query, node), asOf)
+                .thenApply(found -> found.map(value -> query.decode(value, asOf))));
+    }
+
+    private StateKey keyOf(HistoryQuery<?> query, NodeParts node) {
+        return StateKey.of(
+                query.contract(), query.resolve(schemas.of(node.chain()).decoders()));
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.tallystick.api.AsOf;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.KeyHistory;
 import org.tallystick.api.LedgerBusyException;
@@ -27,6 +28,7 @@ import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.Proposal;
+import org.tallystick.internal.chain.AsOfReader;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.KeyHistoryReader;
@@ -225,6 +227,16 @@ public final class QueryService {
             HashedKey hashed = HashedKey.of(key.get());
             try (ChainView view = chain.view()) {
                 return KeyHistoryReader.read(view, hashed, after, limit);
+            }
+        });
+    }
+
+    /** Reads the value that a key had at a height or a time, on the same queue as its history. */
+    public CompletableFuture<Optional<Bytes>> valueAsOf(Supplier<StateKey> key, AsOf asOf) {
+        return read(contractQueries, () -> {
+            HashedKey hashed = HashedKey.of(key.get());
+            try (ChainView view = chain.view()) {
+                return AsOfReader.read(view, hashed, asOf);
             }
         });
     }

@@ -7,10 +7,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import org.tallystick.api.AsOf;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.api.HistoryMismatchException;
 import org.tallystick.api.HistoryQuery;
+import org.tallystick.api.HistoryUnavailableException;
 import org.tallystick.api.KeyChange;
 import org.tallystick.api.KeyHistory;
 import org.tallystick.api.ProofRequest;
@@ -107,6 +109,24 @@ public final class WireCodec {
         public KeyHistory<Bytes> pageOrThrow() {
             return page.orElseThrow(
                     () -> isLost ? new HistoryMismatchException(message) : new IllegalArgumentException(message));
+        }
+    }
+
+    /** A request for the value of a key at a height or a time. The contract and the table are in the path. */
+    public record AsOfRequest(Bytes key, AsOf asOf) {}
+
+    /**
+     * The result of an as-of read.
+     *
+     * @param failure a {@link HistoryUnavailableException} or an {@link IllegalArgumentException}; the value is then meaningless
+     */
+    public record AsOfAnswer(Optional<Bytes> value, Optional<RuntimeException> failure) {
+        /** Returns the value, or throws what a node would. */
+        public Optional<Bytes> valueOrThrow() {
+            if (failure.isPresent()) {
+                throw failure.get();
+            }
+            return value;
         }
     }
 
@@ -436,6 +456,43 @@ public final class WireCodec {
                 readOptional(in, sender -> new AccountId(sender.hash("sender"))),
                 in.u64("height"),
                 Instant.ofEpochMilli(in.i64("time")));
+    }
+
+    public static void write(AsOfRequest request, CanonicalWriter out) {
+        out.bytes32(request.key());
+        writeOptional(request.asOf().height(), out::u64, out);
+        writeOptional(request.asOf().time(), time -> out.i64(time.toEpochMilli()), out);
+    }
+
+    public static AsOfRequest readAsOfRequest(CanonicalReader in) throws MalformedException {
+        return new AsOfRequest(
+                readBytes(in, "key"),
+                new AsOf(
+                        readOptional(in, height -> height.u64("height")),
+                        readOptional(in, time -> Instant.ofEpochMilli(time.i64("time")))));
+    }
+
+    public static void write(AsOfAnswer answer, CanonicalWriter out) {
+        if (answer.failure().isEmpty()) {
+            writeOptional(answer.value(), out::bytes32, out.u8(1));
+        } else if (answer.failure().get() instanceof HistoryUnavailableException unavailable) {
+            writeMessage(unavailable.getMessage(), out.u8(unavailable.isNotFinalYet() ? 2 : 4));
+        } else {
+            writeMessage(answer.failure().get().getMessage(), out.u8(3));
+        }
+    }
+
+    public static AsOfAnswer readAsOfAnswer(CanonicalReader in) throws MalformedException {
+        int tag = in.u8("value");
+        if (tag == 1) {
+            return new AsOfAnswer(readOptional(in, value -> readBytes(value, "value")), Optional.empty());
+        }
+        RuntimeException failure = switch (tag) {
+            case 2, 4 -> new HistoryUnavailableException(readLine(in), /* isNotFinalYet= */ tag == 2);
+            case 3 -> new IllegalArgumentException(readLine(in));
+            default -> throw unknown("value");
+        };
+        return new AsOfAnswer(Optional.empty(), Optional.of(failure));
     }
 
     private static <T> void writeOptional(Optional<T> value, Consumer<T> writer, CanonicalWriter out) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.tallystick.api.AsOf;
 import org.tallystick.api.CallBatch;
 import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.KeyHistory;
@@ -509,6 +510,25 @@ public final class ContractTestHarness {
      * @throws IllegalArgumentException for an unknown contract or table, or a malformed key or cursor
      */
     public <V> KeyHistory<V> history(HistoryQuery<V> query) {
+        return query.decode(chain.history().page(keyOf(query), query.after(), query.limit()));
+    }
+
+    /** Reads the value that a key had at a height or a time, like {@link #valueAsOf(HistoryQuery, AsOf)}. */
+    public <K, V> Optional<V> valueAsOf(StateMap<K, V> table, K key, AsOf asOf) {
+        return valueAsOf(HistoryQuery.of(table, key), asOf);
+    }
+
+    /**
+     * Reads the value that a key had at a height or a time, as a node does; empty if it had none.
+     *
+     * @throws org.tallystick.api.HistoryUnavailableException if the harness has not reached that height or time
+     * @throws IllegalArgumentException for an unknown contract or table, or a malformed key
+     */
+    public <V> Optional<V> valueAsOf(HistoryQuery<V> key, AsOf asOf) {
+        return chain.valueAsOf(keyOf(key), asOf).map(value -> key.decode(value, asOf));
+    }
+
+    private StateKey keyOf(HistoryQuery<?> query) {
         ContractSchema schema = contracts
                 .running()
                 .find(query.contract())
@@ -518,7 +538,7 @@ public final class ContractTestHarness {
                 .codec()
                 .schema();
         Bytes key = query.resolve(Map.of(query.contract().name(), new SchemaDecoder(schema)));
-        return query.decode(chain.history().page(StateKey.of(query.contract(), key), query.after(), query.limit()));
+        return StateKey.of(query.contract(), key);
     }
 
     /** Returns the state root, as in a block header. */

@@ -9,11 +9,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.tallystick.api.AsOf;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.registry.Versions;
+import org.tallystick.internal.chain.AsOfReader;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.BlockState;
@@ -21,6 +23,7 @@ import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.ContractStateReader;
 import org.tallystick.internal.execution.Execution;
+import org.tallystick.internal.execution.KeyWrite;
 import org.tallystick.internal.execution.ResourceMeter;
 import org.tallystick.internal.execution.TreeChanges;
 import org.tallystick.internal.fees.FeeQuoter;
@@ -139,6 +142,7 @@ final class HarnessChain {
         } finally {
             height = heightBefore;
             lastBlockTime = timeBefore;
+            history.rewind(height, lastBlockTime);
         }
     }
 
@@ -345,6 +349,12 @@ final class HarnessChain {
                 .forEach(key -> removals.put(HashedKey.of(StateKey.of(contract, key)), Optional.empty()));
         write(removals);
         write(contract, replacement);
+    }
+
+    Optional<Bytes> valueAsOf(StateKey key, AsOf asOf) {
+        AsOfReader.requireFinal(asOf, height, lastBlockTime);
+        return history.valueAsOf(key, asOf)
+                .map(value -> KeyWrite.isWrittenOnce(key) ? state.get(HashedKey.of(key)) : value);
     }
 
     HarnessHistory history() {

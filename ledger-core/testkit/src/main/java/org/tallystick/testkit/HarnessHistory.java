@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.tallystick.api.AsOf;
 import org.tallystick.api.KeyChange;
 import org.tallystick.api.KeyChange.Origin;
 import org.tallystick.api.KeyHistory;
@@ -20,6 +21,7 @@ import org.tallystick.model.Hash;
 /** The history of the keys of a {@link ContractTestHarness}, in memory. A cursor is the number of older changes. Not thread-safe. */
 final class HarnessHistory {
     private final Map<Hash, List<KeyChange<Bytes>>> oldestFirstByKey = new HashMap<>();
+    private final List<Hash> keysInOrder = new ArrayList<>();
 
     /** Adds the writes of a block with one transaction. */
     void addBlock(List<KeyWrite> writes, EncodedTransaction transaction, long height, Instant time) {
@@ -49,6 +51,32 @@ final class HarnessHistory {
 
     private void add(Hash key, KeyChange<Bytes> change) {
         oldestFirstByKey.computeIfAbsent(key, unused -> new ArrayList<>()).add(change);
+        keysInOrder.add(key);
+    }
+
+    /** Moves the changes of setup calls into the block to which the harness has returned, so that heights never decrease. */
+    void rewind(long height, Instant time) {
+        Map<Hash, Integer> movedByKey = new HashMap<>();
+        for (int i = keysInOrder.size() - 1; i >= 0; i--) {
+            List<KeyChange<Bytes>> changes = oldestFirstByKey.get(keysInOrder.get(i));
+            int index = changes.size() - movedByKey.merge(keysInOrder.get(i), 1, Integer::sum);
+            KeyChange<Bytes> change = changes.get(index);
+            if (change.height() <= height && !change.time().isAfter(time)) {
+                return;
+            }
+            changes.set(
+                    index,
+                    new KeyChange<>(
+                            change.value(), change.origin(), change.transaction(), change.sender(), height, time));
+        }
+    }
+
+    Optional<Bytes> valueAsOf(StateKey key, AsOf asOf) {
+        return oldestFirstByKey.getOrDefault(key.hash(), List.of()).stream()
+                .filter(change -> change.height() <= asOf.height().orElse(Long.MAX_VALUE))
+                .filter(change -> !change.time().isAfter(asOf.time().orElse(Instant.MAX)))
+                .reduce((older, newer) -> newer)
+                .flatMap(KeyChange::value);
     }
 
     KeyHistory<Bytes> page(StateKey key, Optional<String> after, int limit) {

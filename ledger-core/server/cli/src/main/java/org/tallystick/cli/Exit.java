@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.api.HistoryUnavailableException;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.QueryFailedException;
@@ -122,6 +123,9 @@ enum Exit {
             return reverted(reverted.call(), reverted.code(), reverted.text(Locale.ENGLISH));
         } else if (error instanceof QueryFailedException) {
             return reverted(OptionalInt.empty(), QueryFailedException.CODE, error.getMessage());
+        } else if (error instanceof HistoryUnavailableException unavailable) {
+            return UNKNOWN.because(error.getMessage())
+                    .with("reason", unavailable.isNotFinalYet() ? "NOT_FINAL_YET" : "PRUNED");
         } else if (error instanceof FileSystemException file) {
             return codeFor(file).because(file.getFile() + " " + problemOf(file));
         } else if (codeFor(error) == FAILED) {

@@ -5,7 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import org.tallystick.api.AsOf;
 import org.tallystick.api.BlockRange;
 import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.KeyChange;
@@ -20,10 +22,11 @@ import org.tallystick.model.SafeText;
 import org.tallystick.schema.ContractSchema.Table;
 import org.tallystick.schema.decoder.SchemaDecoder;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Prints one page of the history of a key. */
+/** Prints one page of the history of a key, or its value at a height or a time. */
 @Command(name = "history", description = "List the changes of a key, newest first.")
 final class HistoryCommand implements Remote {
     @Parameters(
@@ -39,6 +42,9 @@ final class HistoryCommand implements Remote {
     @Option(names = "--after", paramLabel = "CURSOR", description = "Continue after an earlier page.")
     private String after;
 
+    @Mixin
+    private AsOfOption asOfOption;
+
     @Override
     public Reply run(RunningNode node) throws MalformedException {
         SchemaDecoder decoder = node.decoder(args.isEmpty() ? "" : args.get(0));
@@ -46,19 +52,44 @@ final class HistoryCommand implements Remote {
         Bytes key = ContractCommands.parseKey(decoder, table, args.subList(2, args.size()));
         HistoryQuery<Bytes> query = HistoryQuery.encoded(decoder.schema().contract(), table.name(), key)
                 .limit(limit);
+        Optional<AsOf> asOf = asOfOption.value();
+        return asOf.isPresent() ? valueAsOf(node, query, asOf.get()) : page(node, query);
+    }
+
+    private Reply valueAsOf(RunningNode node, HistoryQuery<Bytes> query, AsOf asOf) throws MalformedException {
+        if (after != null) {
+            throw Exit.USAGE.because("--as-of prints one value, so it takes no --after");
+        }
+        Optional<Bytes> found = node.ledger().valueAsOf(query, asOf).join();
+        if (found.isEmpty()) {
+            return Reply.ok("This key had no value as of " + asOf + ".").with("exists", false);
+        }
+        Object value = toJson(node, query, found);
+        return Reply.ok(SafeText.line(JsonText.compact(value)))
+                .with("exists", true)
+                .with("value", value);
+    }
+
+    /** Looks up the schema again, since the value may be of a version that was released during the read. */
+    private static Object toJson(RunningNode node, HistoryQuery<Bytes> query, Optional<Bytes> value)
+            throws MalformedException {
+        SchemaDecoder latest = node.decoder(query.contract().name());
+        SchemaDecoder.Entry entry =
+                latest.entry(latest.stateKey(query.table(), query.key()), value).orElseThrow();
+        return entry.value()
+                .map(present -> ValueJson.write(entry.table().value(), present))
+                .orElse(null);
+    }
+
+    private Reply page(RunningNode node, HistoryQuery<Bytes> query) throws MalformedException {
         KeyHistory<Bytes> page = node.ledger()
                 .history(after == null ? query : query.after(after))
                 .join();
 
-        SchemaDecoder latest = node.decoder(args.get(0)); // the page may have values of a version released since
         List<String> lines = new ArrayList<>();
         List<Object> documents = new ArrayList<>();
         for (KeyChange<Bytes> change : page.changes()) {
-            SchemaDecoder.Entry entry = latest.entry(latest.stateKey(table.name(), key), change.value())
-                    .orElseThrow();
-            Object value = entry.value()
-                    .map(present -> ValueJson.write(entry.table().value(), present))
-                    .orElse(null);
+            Object value = toJson(node, query, change.value());
             lines.add(lineOf(change, value));
             documents.add(documentOf(change, value));
         }

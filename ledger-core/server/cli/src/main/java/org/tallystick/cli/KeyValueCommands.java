@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
+import org.tallystick.api.AsOf;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalBlock;
@@ -214,13 +215,18 @@ final class KeyValueCommands implements NamedStoreCommand.Family {
         @Parameters(index = "1", paramLabel = "KEY", description = KEY_HELP)
         private String key;
 
+        @Mixin
+        private AsOfOption asOfOption;
+
         @Override
         Reply execute(RunningNode node) {
-            KeyValue entry = node.ledger()
-                    .keyValueStore(name)
-                    .get(key)
+            KeyValueStore store = node.ledger().keyValueStore(name);
+            Optional<AsOf> asOf = asOfOption.value();
+            String absence = "there is no key " + SafeText.quote(key) + " in the store " + name
+                    + asOf.map(point -> " as of " + point).orElse("");
+            KeyValue entry = (asOf.isPresent() ? store.get(key, asOf.get()) : store.get(key))
                     .join()
-                    .orElseThrow(() -> notFound("there is no key " + SafeText.quote(key) + " in the store " + name));
+                    .orElseThrow(() -> notFound(absence));
             return new Reply(Exit.OK, asText(entry.content()), jsonOf(entry));
         }
     }

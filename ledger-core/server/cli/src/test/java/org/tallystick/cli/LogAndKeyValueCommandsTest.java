@@ -154,6 +154,10 @@ class LogAndKeyValueCommandsTest extends Terminal {
         assertThat(ok("a", "kv list config fee/ --after fee/a")).isEqualTo("fee/b 2 -2");
         assertThat(ok("a", "kv delete config fee/a --if-version 1")).contains("Deleted.");
         fails("kv get config fee/a", Exit.REJECTED, "no key \"fee/a\"");
+        String written = member("time", "a", "kv get config fee/b");
+        assertThat(ok("a", "kv get config fee/a --as-of " + written)).isEqualTo("1");
+        fails("kv get config fee/b --as-of 0", Exit.REJECTED, "in the store config as of block 0");
+        fails("kv get config fee/b --as-of 999999", Exit.UNKNOWN, "not final yet");
         ok("a", "kv transfer-key config zone " + clerk);
         fails("kv delete config zone", Exit.REJECTED, "NotTheKeyOwner");
     }

@@ -147,6 +147,14 @@ class SeveralCallsTest {
         assertThat(run("history token assets x", Exit.USAGE)).contains("64 hexadecimal digits");
         assertThat(run(history + " --after x", Exit.USAGE)).contains("value of next");
         assertThat(run(history + " --limit 0", Exit.USAGE)).contains("from 1 to 1000");
+
+        long height = Long.parseLong(newest.replaceFirst("(?s).*Block (\\d+) at.*", "$1"));
+        String time = newest.replaceFirst("(?s).*Block \\d+ at (\\S+),.*", "$1");
+        assertThat(run(history + " --as-of " + (height - 1), Exit.OK).strip()).isEqualTo("\"1\"");
+        assertThat(run(history + " --json --as-of " + time, Exit.OK)).contains("exists", "\"111\"");
+        assertThat(run(history + " --as-of 0", Exit.OK)).contains("no value as of block 0");
+        assertThat(run(history + " --as-of 999999", Exit.UNKNOWN)).contains("not final yet");
+        assertThat(run(history + " --as-of noon", Exit.USAGE)).contains("a height, or a time");
     }
 
     @Test

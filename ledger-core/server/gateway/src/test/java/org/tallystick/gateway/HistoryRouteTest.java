@@ -9,18 +9,23 @@ import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.AsOf;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.HistoryQuery;
+import org.tallystick.api.HistoryUnavailableException;
 import org.tallystick.api.KeyChange;
 import org.tallystick.api.KeyChange.Origin;
 import org.tallystick.api.KeyHistory;
 import org.tallystick.api.KeyValueStore;
+import org.tallystick.api.Retention;
+import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.contract.Added;
@@ -38,6 +43,8 @@ import org.tallystick.fixtures.MorePets;
 import org.tallystick.fixtures.Pets;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.bootstrap.HttpGateway;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.schema.JsonValueReader;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -46,6 +53,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.Receipt;
+import org.tallystick.schema.decoder.SchemaDecoder;
 import org.tallystick.testkit.ContractTestHarness;
 import tools.jackson.databind.JsonNode;
 
@@ -209,6 +217,87 @@ class HistoryRouteTest extends GatewayFixture {
     }
 
     @Test
+    void aValueIsReadAsOfAHeightOrATimeAndAnUnknownOneIsAnError() {
+        List<Receipt> receipts = paintTwiceAndScrap();
+        long height = receipts.get(0).height();
+        Instant time = ledger.head().timestamp().minusMillis(1);
+
+        Optional<Garage.Car> afterBlock =
+                ledger.valueAsOf(new Garage().cars, 7L, AsOf.height(height)).join();
+        Optional<Garage.Car> atTime =
+                ledger.valueAsOf(new Garage().cars, 7L, AsOf.time(time)).join();
+
+        assertThat(afterBlock).contains(new Garage.Car("red"));
+        assertThat(atTime).contains(new Garage.Car("blue"));
+        String car = CARS + "/value?key=7";
+        assertThat(get(car + "&height=" + height).body())
+                .isEqualTo("{\"exists\":true,\"value\":{\"_type\":\"Car\",\"colour\":\"red\"}}");
+        assertThat(get(car + "&time=" + time).body()).contains("blue");
+        assertThat(Stream.of(0L, receipts.get(2).height())
+                        .map(at -> get(car + "&height=" + at).body()))
+                .containsOnly("{\"exists\":false}");
+        assertThat(Stream.of("&height=99", "&time=" + time.plusSeconds(3_600)).map(at -> outcome(get(car + at))))
+                .containsOnly("404 NOT_FINAL_YET");
+        assertThat(Stream.of(
+                                "",
+                                "&height=-1",
+                                "&height=x",
+                                "&height=1&height=2",
+                                "&height=1&time=" + time,
+                                "&time=noon",
+                                "&time=%2B999999999-01-01T00:00:00Z",
+                                "&height=1&limit=1")
+                        .map(at -> outcome(get(car + at))))
+                .containsOnly("400 MALFORMED");
+        assertThat(get("/v1/openapi.json").body()).contains(CARS + "/value", "GarageCarsValueAsOf");
+    }
+
+    @Test
+    void aPrunedNodeDecidesOnlyTheKeysWhoseValueItCanLinkToAWriteOrToItsState() {
+        open(Town.node(directory, new Garage())
+                .retention(Retention.ofBlocks(Retention.MIN_BLOCKS).withoutHistoricalState()));
+        Town.call(ledger, new Garage.Paint(7, "red"));
+        Town.call(ledger, new Garage.Paint(8, "red"));
+        for (int i = 0; i < Retention.MIN_BLOCKS + 5; i++) {
+            Town.call(ledger, new Garage.Scrap(9));
+        }
+        long height = Town.call(ledger, new Garage.Paint(8, "blue")).height() - 1;
+
+        assertThat(get(CARS + "/value?key=7&height=" + height).body()).contains("red");
+        assertThat(outcome(get(CARS + "/value?key=8&height=" + height))).isEqualTo("410 PRUNED");
+        assertThat(outcome(get(CARS + "/value?key=7&height=1"))).isEqualTo("410 PRUNED");
+    }
+
+    @Test
+    void theHarnessReadsAsOfItsOwnBlocksWhateverItsSetupHasWritten() throws ContractRevert, MalformedException {
+        ContractTestHarness harness = new ContractTestHarness(new Garage());
+        AccountId painter = harness.account("painter");
+        Instant time = harness.now();
+        harness.call(painter, new Garage.Paint(7, "red"));
+        long height = harness.receipt().height();
+        harness.call(painter, new Garage.Scrap(7));
+
+        StateMap<Long, Garage.Car> cars = new Garage().cars;
+        assertThat(Stream.of(AsOf.height(height), AsOf.time(time)).map(at -> harness.valueAsOf(cars, 7L, at)))
+                .containsOnly(Optional.of(new Garage.Car("red")));
+        assertThat(Stream.of(height - 1, height + 1).map(at -> harness.valueAsOf(cars, 7L, AsOf.height(at))))
+                .containsOnly(Optional.empty());
+        assertThatThrownBy(() -> harness.valueAsOf(cars, 7L, AsOf.height(height + 2)))
+                .isInstanceOf(HistoryUnavailableException.class);
+
+        harness.grant(painter, "painter", "");
+        SchemaDecoder access = new SchemaDecoder(new AccessContract().codec().schema());
+        JsonNode holder = JSON.createObjectNode()
+                .put("role", "painter")
+                .put("account", painter.toString())
+                .put("scope", "");
+        Object key = JsonValueReader.read(access.table("holders").key(), JsonText.parse(holder.toString()));
+        HistoryQuery<Bytes> role = HistoryQuery.encoded(AccessContract.ID, "holders", access.encodeKey("holders", key));
+        assertThat(harness.valueAsOf(role, AsOf.height(height))).isEmpty();
+        assertThat(harness.valueAsOf(role, AsOf.height(height + 1))).isPresent();
+    }
+
+    @Test
     void aReaderOfATableNeedsAnotherScopeForItsHistory() {
         gateway.publicScope("contracts").publicScope("history/garage/scrapped");
         open(new Garage());
@@ -219,6 +308,9 @@ class HistoryRouteTest extends GatewayFixture {
         assertThat(outcome(get("/v1/contracts/garage/history/scrapped"))).isEqualTo("200");
         signIn(FAMILY);
         assertThat(outcome(get(CARS + "?key=7"))).isEqualTo("403 MissingRole");
+        assertThat(outcome(get(CARS + "/value?key=7&height=0"))).isEqualTo("403 MissingRole");
+        assertThat(outcome(get("/v1/contracts/garage/history/scrapped/value?height=0")))
+                .isEqualTo("200");
 
         Town.decide(ledger, new AccessContract.Grant(holder, AccessContract.Terms.UNLIMITED));
 

@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.AsOf;
 import org.tallystick.api.HistoryMismatchException;
 import org.tallystick.api.KeyChange;
 import org.tallystick.api.KeyChange.Origin;
@@ -218,6 +219,19 @@ class KeyHistoryTest {
         return all;
     }
 
+    private Optional<Bytes> valueAsOf(long key, long height) {
+        try (ChainView view = chain.view()) {
+            return AsOfReader.read(view, hashed(key), AsOf.height(height));
+        }
+    }
+
+    private Optional<Bytes> expectedAsOf(long key, long height) {
+        return expected(key).stream()
+                .filter(change -> change.height() <= height)
+                .findFirst()
+                .flatMap(KeyChange::value);
+    }
+
     private List<StoreReport.Finding> findings() {
         return StoreVerifier.full(store, GENESIS).findings();
     }
@@ -244,6 +258,9 @@ class KeyHistoryTest {
         for (long key = 0; key <= 4; key++) {
             for (int limit : new int[] {1, 2, 7, 1_000}) {
                 assertThat(allPages(key, limit)).isEqualTo(expected(key));
+            }
+            for (long height = 0; height <= chain.head().height(); height++) {
+                assertThat(valueAsOf(key, height)).isEqualTo(expectedAsOf(key, height));
             }
         }
         assertThat(firstPage(4)).isEqualTo(new KeyHistory<>(List.of(), Optional.empty(), 0));
@@ -326,6 +343,21 @@ class KeyHistoryTest {
     }
 
     @Test
+    void anAsOfReadTouchesOnlyTheBlockOfItsValueAndThatOfTheLatest() {
+        for (int size = 1; size <= 9; size++) {
+            addBlock(write(1, size));
+        }
+        for (long height : new long[] {1, 2, 3, 4, 6, 7, 8}) {
+            storage.makeUnreadable(ColumnFamily.KEY_WRITES, KeyHistoryPage.key(height, 0));
+            storage.makeUnreadable(
+                    ColumnFamily.KEY_INDEX, KeyHistoryStore.indexKey(hashed(1).hash(), height));
+        }
+
+        assertThat(valueAsOf(1, 5)).isPresent().isEqualTo(expectedAsOf(1, 5));
+        assertThatThrownBy(() -> valueAsOf(1, 4)).isInstanceOf(StorageException.class);
+    }
+
+    @Test
     void largeValuesShortenAPage() {
         addBlock(IntStream.range(0, 20).mapToObj(i -> write(1, 60_000)).toArray(Cells.Write[]::new));
 
@@ -370,6 +402,7 @@ class KeyHistoryTest {
         KeyHistory<Bytes> first = page(1, Optional.empty(), 1);
         assertThat(first.changes()).isEmpty();
         assertThat(page(1, first.next(), 10).changes()).isEqualTo(expected(1));
+        assertThat(valueAsOf(1, 4)).isPresent().isEqualTo(expectedAsOf(1, 4));
         assertThat(findings()).isEmpty();
     }
 
@@ -382,6 +415,7 @@ class KeyHistoryTest {
                         ColumnFamily.KEY_INDEX,
                         KeyHistoryStore.indexKey(hashed(2).hash(), 1)));
         assertThatThrownBy(() -> firstPage(2)).isInstanceOf(StorageException.class);
+        assertThatThrownBy(() -> valueAsOf(2, 1)).isInstanceOf(StorageException.class);
         assertThat(findings()).singleElement().asString().contains("key history of block 1");
 
         store.commit(new WriteBatch().delete(ColumnFamily.KEY_WRITES, KeyHistoryPage.key(1, 0)));

@@ -112,7 +112,14 @@ class SnapshotGapTest {
 
     private Snapshot stageSnapshot(long height) throws MalformedException {
         grow(source, height);
+        return stage(source, sourceStore, chain, store);
+    }
+
+    /** Puts the state of the source's head into the staging area of another chain. */
+    static Snapshot stage(FinalChain source, LedgerStore sourceStore, FinalChain chain, LedgerStore store)
+            throws MalformedException {
         BlockHeader header = source.head().header();
+        long height = header.height();
         List<byte[]> records = new ArrayList<>();
         sourceStore.scan(
                 ColumnFamily.STATE,

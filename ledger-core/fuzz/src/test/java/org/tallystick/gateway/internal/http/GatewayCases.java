@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.tallystick.api.AsOf;
 import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
@@ -107,6 +108,7 @@ public final class GatewayCases {
                         "/v1/proofs/history/2",
                         "/v1/contracts/token/history/balances?limit=2&key=%7B%22asset%22:%22" + asset
                                 + "%22,%22account%22:%22" + account + "%22%7D",
+                        "/v1/contracts/token/history/assets/value?time=2020-01-31T09:00:00Z&key=" + asset,
                         "/v1/streams/events?from=1&contract=token",
                         "/v1/streams/blocks?from=1&wait=false")
                 .map(target ->
@@ -165,6 +167,9 @@ public final class GatewayCases {
                                 new WireCodec.QuotedCall(SampleLedger.ACCOUNT, TokenContract.ID, call), out)),
                 encoded("queries/token/BalanceOf", out -> out.raw(query)),
                 encoded("history/token/balances", out -> WireCodec.write(history, out)),
+                encoded(
+                        "history/token/balances/value",
+                        out -> WireCodec.write(new WireCodec.AsOfRequest(key, AsOf.height(1)), out)),
                 encoded("proofs", out -> WireCodec.write(ofReceipt, out)),
                 encoded("query-proofs", out -> WireCodec.write(ProofRequest.answer(TokenContract.ID, query), out)),
                 encoded(

@@ -86,7 +86,8 @@ final class AccessSurvey {
     /** The OpenAPI document repeats some routes for each member of each contract. */
     private static String template(String path) {
         return path.replaceFirst(
-                "^/v1/contracts/[^/]+/(calls|queries|rows|history)/[^/]+$", "/v1/contracts/{contract}/$1/{name}");
+                "^/v1/contracts/[^/]+/(calls|queries|rows|history)/[^/]+(/value)?$",
+                "/v1/contracts/{contract}/$1/{name}$2");
     }
 
     /** Returns the cells of a key's row in the table of {@code who-can-do-what.md}. */

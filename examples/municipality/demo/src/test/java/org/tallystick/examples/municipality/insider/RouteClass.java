@@ -26,6 +26,7 @@ enum RouteClass {
     /** The data of the contract that the request names. */
     CONTRACT(
             "GET /v1/contracts/[^/]+/(rows|history)/[^/]+",
+            "(GET /v1/contracts/[^/]+/history|POST /v1/encoded/history/[^/]+)/[^/]+/value",
             "GET /v1/(proofs/state|proofs/rows|encoded/events)/[^/]+/[^/]+",
             "GET /v1/streams/(events|rows)",
             "POST /v1/(contracts/[^/]+/queries|encoded/queries/[^/]+|encoded/history/[^/]+)/[^/]+",

@@ -113,7 +113,7 @@ final class GatewayServer implements HiddenLedgerFilter.HiddenLedger {
         routes.addAll(new ReleaseRoutes(ledger).routes());
         routes.add(new PackageRoute(ledger).route());
         routes.addAll(new ListRoutes(ledger).routes());
-        routes.add(new HistoryRoute(ledger).route());
+        routes.addAll(new HistoryRoute(ledger).routes());
         routes.addAll(new AttachmentRoutes(ledger).routes());
         routes.add(new DepositRoute(ledger, budgets, caches).route());
         routes.addAll(new StreamRoutes(ledger, feed).routes());

@@ -14,6 +14,7 @@ import org.tallystick.gateway.internal.response.Documents.Prepared;
 import org.tallystick.gateway.internal.response.Documents.QueryAnswer;
 import org.tallystick.gateway.internal.response.Documents.RowDocument;
 import org.tallystick.gateway.internal.response.Documents.RowList;
+import org.tallystick.gateway.internal.response.Documents.ValueAsOfDocument;
 import org.tallystick.gateway.internal.routes.PathTemplate;
 import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
@@ -51,6 +52,8 @@ final class ContractOperations {
                 contract.tables().stream()
                         .map(table -> readHistory(route, table))
                         .toList();
+            case TABLE_VALUE ->
+                contract.tables().stream().map(table -> readValue(route, table)).toList();
             case TABLE_OR_EVENT -> lists(route);
             case PERSONAL_RECORD ->
                 contract.calls().stream()
@@ -137,6 +140,13 @@ final class ContractOperations {
         Map<String, Object> page =
                 define(stem, "History", KeyHistoryDocument.class, Map.of("changes", JsonSchemas.arrayOf(change)));
         return new TypedOperation(pathOf(route, table.name()), route.id() + stem, Optional.empty(), page);
+    }
+
+    private TypedOperation readValue(Route route, ContractSchema.Table table) {
+        String stem = types.stemOf(table.name());
+        Map<String, Object> response =
+                define(stem, "ValueAsOf", ValueAsOfDocument.class, Map.of("value", types.schemaOf(table.value())));
+        return new TypedOperation(pathOf(route, table.name()), route.id() + stem, Optional.empty(), response);
     }
 
     /** Defines a copy of one of the gateway's documents, in which some members have the types of this contract. */

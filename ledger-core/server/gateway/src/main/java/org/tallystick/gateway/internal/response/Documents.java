@@ -319,6 +319,9 @@ public final class Documents {
             List<BlockRange> gaps,
             boolean truncated) {}
 
+    /** The value of a key at a height or a time. */
+    public record ValueAsOfDocument(boolean exists, Optional<Object> value) {}
+
     /** The changes that a proposal would make if approved now, or the reason why it would fail. */
     public record PreviewDocument(
             List<String> sentences,

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import org.tallystick.api.HistoryUnavailableException;
 import org.tallystick.api.LedgerAttachments;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerClosedException;
@@ -143,6 +144,9 @@ public final class HttpProblem extends RuntimeException {
             return problem;
         } else if (failure instanceof LedgerAttachments.NotACustodianException) {
             return new HttpProblem(ProblemType.NOT_A_HOLDER, failure.getMessage());
+        } else if (failure instanceof HistoryUnavailableException unavailable) {
+            ProblemType type = unavailable.isNotFinalYet() ? ProblemType.NOT_FINAL_YET : ProblemType.PRUNED;
+            return new HttpProblem(type, failure.getMessage());
         } else if (failure instanceof LedgerBusyException) {
             return busy(failure.getMessage());
         } else if (failure instanceof LedgerClosedException || failure instanceof InterruptedException) {

@@ -118,7 +118,7 @@ public enum ProblemType {
      */
     NOT_FOUND(HttpStatus.NOT_FOUND),
     /**
-     * What the proof would show is not final yet.
+     * What the proof would show, or the height or time of an as-of read, is not final yet.
      *
      * <p>Retry: yes.
      *
@@ -166,7 +166,7 @@ public enum ProblemType {
      */
     NOT_A_HOLDER(HttpStatus.CONFLICT),
     /**
-     * This node no longer retains the block or state.
+     * This node does not retain the block, state or key history.
      *
      * <p>Retry: no.
      *

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.tallystick.api.HistoryMismatchException;
 import org.tallystick.api.HistoryQuery;
+import org.tallystick.api.HistoryUnavailableException;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofRequest.Subject;
@@ -90,6 +91,9 @@ public final class EncodedRoutes {
                 post("history/{contract}/{name}", "getEncodedHistory", "the changes of one key of a table")
                         .access(RouteAccess.HISTORY)
                         .respondBytes(this::history),
+                post("history/{contract}/{name}/value", "getEncodedValueAsOf", "an earlier value of one key of a table")
+                        .access(RouteAccess.HISTORY)
+                        .respondBytes(this::valueAsOf),
                 post("proofs", "proveEncoded", "proves anything but the result of a query")
                         .respondBytes(this::prove),
                 post("query-proofs", "proveEncodedQuery", "proves the result of a query")
@@ -231,6 +235,25 @@ public final class EncodedRoutes {
                         throw new CompletionException(cause);
                     }
                     return new WireCodec.HistoryAnswer(Optional.empty(), isLost, cause.getMessage());
+                })
+                .join();
+        return body(ledger, out -> WireCodec.write(answer, out));
+    }
+
+    private Bytes valueAsOf(AuthorizedRequest request) throws MalformedException {
+        WireCodec.AsOfRequest wanted =
+                CanonicalReader.whole(request.takeBytes(), "request", WireCodec::readAsOfRequest);
+        ContractId contract = new ContractId(request.parameters().get("contract"));
+        HistoryQuery<Bytes> key =
+                HistoryQuery.encoded(contract, request.parameters().get("name"), wanted.key());
+        WireCodec.AsOfAnswer answer = ledger.valueAsOf(key, wanted.asOf())
+                .thenApply(value -> new WireCodec.AsOfAnswer(value, Optional.empty()))
+                .exceptionally(thrown -> {
+                    Throwable cause = Throwables.unwrap(thrown);
+                    if (cause instanceof HistoryUnavailableException || cause instanceof IllegalArgumentException) {
+                        return new WireCodec.AsOfAnswer(Optional.empty(), Optional.of((RuntimeException) cause));
+                    }
+                    throw new CompletionException(cause);
                 })
                 .join();
         return body(ledger, out -> WireCodec.write(answer, out));

@@ -1,9 +1,11 @@
 package org.tallystick.gateway.internal.routes;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import org.tallystick.api.AsOf;
 import org.tallystick.api.HistoryMismatchException;
 import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.KeyChange;
@@ -14,6 +16,7 @@ import org.tallystick.gateway.internal.request.RequestParameters;
 import org.tallystick.gateway.internal.response.ChainPosition;
 import org.tallystick.gateway.internal.response.Documents.KeyChangeDocument;
 import org.tallystick.gateway.internal.response.Documents.KeyHistoryDocument;
+import org.tallystick.gateway.internal.response.Documents.ValueAsOfDocument;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.ProblemType;
 import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
@@ -26,10 +29,12 @@ import org.tallystick.schema.ContractSchema.Table;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.decoder.SchemaDecoder;
 
-/** The history of one key of a table, from the node's store. */
+/** The history of one key of a table, and its earlier values, from the node's store. */
 public final class HistoryRoute {
     private static final String KEY = "key";
     private static final String ENCODED_KEY = "encodedKey";
+    private static final String HEIGHT = "height";
+    private static final String TIME = "time";
 
     private final Ledger ledger;
     private final ActiveSchemas schemas;
@@ -39,37 +44,67 @@ public final class HistoryRoute {
         this.schemas = new ActiveSchemas(ledger);
     }
 
-    public Route route() {
-        return Route.get("/v1/contracts/{contract}/history/{name}")
-                .id("history")
-                .summary("The changes of one key of a table, newest first")
-                .describedForEach(ContractMember.TABLE)
-                .query(KEY, ENCODED_KEY, "after", "limit")
+    public List<Route> routes() {
+        return List.of(
+                get("", "after", "limit")
+                        .id("history")
+                        .summary("The changes of one key of a table, newest first")
+                        .describedForEach(ContractMember.TABLE)
+                        .respondJson(KeyHistoryDocument.class, request -> history(request.parameters())),
+                get("/value", HEIGHT, TIME)
+                        .id("valueAsOf")
+                        .summary("The value of one key of a table as of a height or a time")
+                        .describedForEach(ContractMember.TABLE_VALUE)
+                        .describeParameter(HEIGHT, "The final block after which the key is read")
+                        .describeParameter(TIME, "Instead of height: the last block at or before this time")
+                        .respondJson(ValueAsOfDocument.class, request -> valueAsOf(request.parameters())));
+    }
+
+    private static Route.RouteBuilder get(String suffix, String first, String second) {
+        return Route.get("/v1/contracts/{contract}/history/{name}" + suffix)
+                .query(KEY, ENCODED_KEY, first, second)
                 .describeParameter(
                         KEY, "The key: JSON for a record or a list, otherwise unquoted. A single value has none")
                 .describeParameter(ENCODED_KEY, "Instead of key: its canonical encoding in hexadecimal")
                 .access(RouteAccess.HISTORY)
-                .on(RouteWorker.BLOCKS)
-                .respondJson(KeyHistoryDocument.class, request -> history(request.parameters()));
+                .on(RouteWorker.BLOCKS);
+    }
+
+    private HistoryQuery<Bytes> queryIn(RequestParameters parameters) throws MalformedException {
+        SchemaDecoder decoder = schemas.require(parameters.get("contract"));
+        Table table = requireTable(decoder, parameters.get("name"));
+        return HistoryQuery.encoded(decoder.schema().contract(), table.name(), keyIn(parameters, decoder, table));
+    }
+
+    /** Looks up the schema again, since the value may be of a version that was released during the read. */
+    private Optional<Object> toJson(HistoryQuery<Bytes> query, Optional<Bytes> value) throws MalformedException {
+        SchemaDecoder latest = schemas.require(query.contract().name());
+        SchemaDecoder.Entry entry =
+                latest.entry(latest.stateKey(query.table(), query.key()), value).orElseThrow();
+        return entry.value().map(present -> ValueJson.write(entry.table().value(), present));
+    }
+
+    private ValueAsOfDocument valueAsOf(RequestParameters parameters) throws MalformedException {
+        HistoryQuery<Bytes> query = queryIn(parameters);
+        if (parameters.all(HEIGHT).size() + parameters.all(TIME).size() != 1) {
+            throw HttpProblem.malformed("give the parameter height once, or time instead");
+        }
+        AsOf asOf = new AsOf(
+                parameters.number(HEIGHT, 0, Long.MAX_VALUE),
+                parameters.find(TIME).map(text -> (Instant) ValueJson.parse(FieldType.Basic.INSTANT, text)));
+        Optional<Bytes> value = ledger.valueAsOf(query, asOf).join();
+        return new ValueAsOfDocument(value.isPresent(), toJson(query, value));
     }
 
     private KeyHistoryDocument history(RequestParameters parameters) throws MalformedException {
-        String contract = parameters.get("contract");
-        SchemaDecoder decoder = schemas.require(contract);
-        Table table = requireTable(decoder, parameters.get("name"));
-        Bytes key = keyIn(parameters, decoder, table);
         long limit = parameters.number("limit", 1, HistoryQuery.MAX_LIMIT).orElse((long) HistoryQuery.DEFAULT_LIMIT);
-        HistoryQuery<Bytes> first = HistoryQuery.encoded(decoder.schema().contract(), table.name(), key)
-                .limit((int) limit);
+        HistoryQuery<Bytes> first = queryIn(parameters).limit((int) limit);
         Optional<String> after = parameters.find("after");
         after.ifPresent(this::requireReached);
         KeyHistory<Bytes> page = read(after.map(first::after).orElse(first));
 
-        SchemaDecoder latest = schemas.require(contract); // the page may have values of a version released since
-        Bytes stateKey = latest.stateKey(table.name(), key);
         List<KeyChangeDocument> changes = new ArrayList<>();
         for (KeyChange<Bytes> change : page.changes()) {
-            SchemaDecoder.Entry entry = latest.entry(stateKey, change.value()).orElseThrow();
             changes.add(new KeyChangeDocument(
                     change.height(),
                     change.time(),
@@ -77,7 +112,7 @@ public final class HistoryRoute {
                     change.transaction(),
                     change.sender(),
                     change.isRemoval(),
-                    entry.value().map(value -> ValueJson.write(entry.table().value(), value))));
+                    toJson(first, change.value())));
         }
         return new KeyHistoryDocument(changes, page.next(), page.recordedFrom(), page.gaps(), page.isTruncated());
     }

@@ -29,6 +29,7 @@ public record RouteDescription(
         CALL,
         QUERY,
         TABLE,
+        TABLE_VALUE,
         TABLE_OR_EVENT,
         PERSONAL_RECORD
     }

@@ -455,11 +455,36 @@ export class Client {
    * @param {{after?: string, limit?: number}} [options] the `next` of the page before, and the maximum number of changes
    * @returns {Promise<KeyHistory>}
    */
-  async history(contract, tableName, key, { after, limit } = {}) {
+  history(contract, tableName, key, { after, limit } = {}) {
+    return this.#history(contract, tableName, key, '', { after, limit });
+  }
+
+  /**
+   * Reads the unverified value that a table key had at a height or a time.
+   * @param {string} contract
+   * @param {string} tableName
+   * @param {unknown} key undefined for a single value
+   * @param {{height?: number | bigint | string, time?: Date | string}} asOf one of the two
+   * @returns {Promise<{exists: boolean, value?: any}>}
+   * @throws {LedgerError} NOT_FINAL_YET or PRUNED if the gateway cannot decide it
+   */
+  async valueAsOf(contract, tableName, key, { height, time }) {
+    const asOf = { height, time: time instanceof Date ? time.toISOString() : time };
+    return this.#history(contract, tableName, key, '/value', asOf);
+  }
+
+  /**
+   * @param {string} contract
+   * @param {string} tableName
+   * @param {unknown} key
+   * @param {string} path
+   * @param {QueryParameters} parameters
+   */
+  async #history(contract, tableName, key, path, parameters) {
     const wanted = snapshot(key, 'key');
     const keyIn = (/** @type {Schema} */ schema) => rowKey(schema, tableName, wanted);
     const encodedKey = keyIn(await this.#schemaThatFits(contract, keyIn)).slice(2); // without the table's number
-    return this.get(`/v1/contracts/${contract}/history/${tableName}`, { encodedKey, after, limit });
+    return this.get(`/v1/contracts/${contract}/history/${tableName}${path}`, { encodedKey, ...parameters });
   }
 
   /**
