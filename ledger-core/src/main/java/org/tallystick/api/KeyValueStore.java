@@ -167,9 +167,10 @@ public final class KeyValueStore {
      * contains the value only up to {@link Content#MAX_BYTES_IN_EVENT} bytes; {@link #get} a larger one.
      *
      * @param prefix empty for all keys
-     * @param from {@link ChainCursor#START}, or the {@code at().next()} of the last change that was handled
+     * @param from {@link ChainCursor#START}, the {@code at().next()} of the last change that was handled, or a subscription's
+     *     {@linkplain EventSubscription#position() position}
      */
-    public Subscription subscribe(String prefix, ChainCursor from, Consumer<FinalEvent<KeyChanged>> listener) {
+    public EventSubscription subscribe(String prefix, ChainCursor from, Consumer<FinalEvent<KeyChanged>> listener) {
         Objects.requireNonNull(prefix, "prefix");
         Objects.requireNonNull(listener, "listener");
         return ledger.subscribe(KeyChanged.class, from, change -> {

@@ -101,13 +101,13 @@ public interface Ledger extends LedgerClient {
      * Delivers each event of the given type from final blocks, once and in order. Otherwise behaves like
      * {@link LedgerChain#subscribe(ChainCursor, BlockListener)}.
      *
-     * @param from the start position: {@link ChainCursor#START}, or the {@code next()} of the last event handled
+     * @param from the start position: {@link ChainCursor#START}, the {@code next()} of the last event handled, or a
+     *     subscription's {@linkplain EventSubscription#position() position}
      */
     @Override
-    default <E extends Event> Subscription subscribe(
+    default <E extends Event> EventSubscription subscribe(
             Class<E> type, ChainCursor from, Consumer<FinalEvent<E>> listener) {
-        return chain().subscribe(
-                        from, new EventFilter<>(state(), state().codec(type).id(), type, from, listener));
+        return new BlockEventSubscription<>(this, type, from, listener);
     }
 
     /** Returns the governance API: proposals, previews and recovery. */

@@ -161,10 +161,11 @@ public interface LedgerClient extends AutoCloseable {
      * this subscription. If the position's block is not in the ledger's history, the subscription
      * {@linkplain Subscription#ended() ends} with {@link HistoryMismatchException} and delivers nothing.
      *
-     * @param from the start position: {@link ChainCursor#START}, or the {@code next()} of the last event handled
+     * @param from the start position: {@link ChainCursor#START}, the {@code next()} of the last event handled, or a
+     *     subscription's {@linkplain EventSubscription#position() position}
      * @throws BlocksPrunedException if an embedded node has pruned the first block; a remote subscription ends with it instead
      */
-    <E extends Event> Subscription subscribe(Class<E> type, ChainCursor from, Consumer<FinalEvent<E>> listener);
+    <E extends Event> EventSubscription subscribe(Class<E> type, ChainCursor from, Consumer<FinalEvent<E>> listener);
 
     /** Creates a proof that anyone can verify offline with a {@link LightClient}. Does not verify it. */
     CompletableFuture<ProofResult> prove(ProofRequest request);

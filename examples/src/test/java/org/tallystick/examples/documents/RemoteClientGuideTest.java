@@ -14,10 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.ChainCursor;
+import org.tallystick.api.EventSubscription;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerClient;
 import org.tallystick.api.ProofRequest;
-import org.tallystick.api.Subscription;
 import org.tallystick.client.RemoteLedger;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.crypto.PrivateKey;
@@ -90,7 +90,7 @@ class RemoteClientGuideTest {
         BiConsumer<Guestbook.Written, ChainCursor> store = (written, next) -> stored.complete(written.number());
         ChainCursor position = ChainCursor.START;
 
-        Subscription subscription = ledger.subscribe(
+        EventSubscription subscription = ledger.subscribe(
                 Guestbook.Written.class,
                 position,
                 event -> store.accept(event.event(), event.at().next()));

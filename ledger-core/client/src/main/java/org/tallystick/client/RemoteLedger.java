@@ -21,6 +21,7 @@ import org.tallystick.api.AsOf;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.api.ContractCodecs;
+import org.tallystick.api.EventSubscription;
 import org.tallystick.api.FinalEvent;
 import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.KeyChange;
@@ -32,7 +33,6 @@ import org.tallystick.api.ProofResult;
 import org.tallystick.api.QueryFailedException;
 import org.tallystick.api.QueryResult;
 import org.tallystick.api.SubmitResult;
-import org.tallystick.api.Subscription;
 import org.tallystick.api.TransactionStatus;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.ContractCodec;
@@ -267,7 +267,8 @@ public final class RemoteLedger implements LedgerClient {
      * only the transaction id, its place in the chain, and that event.
      */
     @Override
-    public <E extends Event> Subscription subscribe(Class<E> type, ChainCursor from, Consumer<FinalEvent<E>> listener) {
+    public <E extends Event> EventSubscription subscribe(
+            Class<E> type, ChainCursor from, Consumer<FinalEvent<E>> listener) {
         if (session.isClosed()) {
             throw new LedgerClosedException();
         }

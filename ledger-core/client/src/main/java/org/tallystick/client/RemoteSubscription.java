@@ -27,9 +27,9 @@ import java.util.stream.Collectors;
 import org.tallystick.api.BlocksPrunedException;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.api.ContractCodecs;
+import org.tallystick.api.EventSubscription;
 import org.tallystick.api.FinalEvent;
 import org.tallystick.api.HistoryMismatchException;
-import org.tallystick.api.Subscription;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Event;
 import org.tallystick.internal.codec.ReceiptCodec;
@@ -54,7 +54,7 @@ import org.tallystick.support.ThrottledLogger;
  * position resumes from its own last marker, or else from the last event. It takes two gateways, or the only one, to end the
  * subscription.
  */
-final class RemoteSubscription<E extends Event> implements Subscription {
+final class RemoteSubscription<E extends Event> implements EventSubscription {
     private static final ThrottledLogger LOG = ThrottledLogger.of(RemoteSubscription.class);
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(5));
     private static final int MAX_LINE_BYTES = 2 * ReceiptCodec.MAX_BYTES + 64;
@@ -84,7 +84,7 @@ final class RemoteSubscription<E extends Event> implements Subscription {
     private final Map<GatewayEndpoint, Long> behindSinceNanos = new HashMap<>();
     private OptionalLong unservedSinceNanos = OptionalLong.empty();
     private ChainCursor afterLastEvent;
-    private ChainCursor position;
+    private volatile ChainCursor position;
     private int gatewayIndex;
     private int failures;
 
@@ -118,10 +118,15 @@ final class RemoteSubscription<E extends Event> implements Subscription {
         this.ended = session.forApplication(() -> result);
     }
 
-    Subscription start() {
+    EventSubscription start() {
         ended.whenComplete((done, failure) -> close());
         step(() -> connect(StreamMode.RECEIPTS, true));
         return this;
+    }
+
+    @Override
+    public ChainCursor position() {
+        return position;
     }
 
     @Override
@@ -510,7 +515,7 @@ final class RemoteSubscription<E extends Event> implements Subscription {
             behindSinceNanos.remove(gateway);
             if (at.index() != ChainCursor.END_OF_BLOCK) {
                 messageId = Optional.of(at);
-            } else if (position.isBefore(at)) {
+            } else if (position.isBefore(at) && !isOver()) {
                 position = at;
                 markers.put(gateway, at);
             }

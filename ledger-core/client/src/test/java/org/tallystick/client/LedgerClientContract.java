@@ -2,6 +2,8 @@ package org.tallystick.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 import static org.tallystick.fixtures.Town.FAMILY;
 import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
@@ -18,6 +20,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -33,10 +36,12 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.AppendOnlyLog;
 import org.tallystick.api.AsOf;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.BlocksPrunedException;
 import org.tallystick.api.CallBatch;
 import org.tallystick.api.CallOutcome;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.ChainCursor;
+import org.tallystick.api.EventSubscription;
 import org.tallystick.api.FinalEvent;
 import org.tallystick.api.HistoryMismatchException;
 import org.tallystick.api.HistoryQuery;
@@ -51,6 +56,7 @@ import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.api.QueryFailedException;
 import org.tallystick.api.Rejection;
+import org.tallystick.api.Retention;
 import org.tallystick.api.RevertedException;
 import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;
@@ -480,6 +486,67 @@ abstract class LedgerClientContract {
         assertThatThrownBy(failing.ended()::join).hasCauseInstanceOf(IllegalStateException.class);
         lost.close();
         failing.close();
+    }
+
+    @Test
+    void thePositionOfAQuietWatchOutlivesTheBlockOfItsLastEvent(@TempDir Path directory) throws InterruptedException {
+        HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0);
+        try (Ledger own = Town.node(directory, genesis -> genesis.contract(KeyValueContract.ID, 1))
+                .retention(Retention.ofBlocks(Retention.MIN_BLOCKS))
+                .service(gateway)
+                .open()) {
+            own.ready().join();
+            KeyValueStore writer = own.keyValueStore("prices").as(own.account(MUNICIPALITY));
+            BlockingQueue<FinalEvent<KeyValueContract.KeyChanged>> changes = new LinkedBlockingQueue<>();
+            try (LedgerClient watching = clientOf(own, gateway)) {
+                KeyValueStore store = watching.keyValueStore("prices");
+                EventSubscription watch = store.subscribe("quiet", ChainCursor.START, changes::add);
+                writer.put("quiet", "1").join();
+                ChainCursor afterLastEvent = changes.take().at().next();
+                for (int i = 0; i < 300; i++) {
+                    writer.put("busy", "value " + i).join();
+                }
+                ChainCursor head = ChainCursor.after(own.head());
+                await().atMost(Duration.ofMinutes(1))
+                        .until(() -> !watch.position().isBefore(head));
+                watch.close();
+                own.operations().prune().join();
+                writer.put("quiet", "2").join();
+
+                store.subscribe("quiet", watch.position(), changes::add);
+                assertThat(changes.take().event().text()).contains("2");
+                assertThat(catchThrowable(() -> store.subscribe("quiet", afterLastEvent, changes::add)
+                                .ended()
+                                .join()))
+                        .hasStackTraceContaining(BlocksPrunedException.class.getName());
+            }
+        }
+    }
+
+    @Test
+    void thePositionNeverPassesAnEventThatWasNotHandled() {
+        ChainCursor start = now();
+        account.call(CallBatch.of(grant(51), grant(52), grant(53))).join();
+        List<FinalEvent<Grants.Given>> handled = new CopyOnWriteArrayList<>();
+        EventSubscription failing = client.subscribe(Grants.Given.class, start, event -> {
+            if (!handled.isEmpty()) {
+                throw new IllegalStateException("for the test");
+            }
+            handled.add(event);
+        });
+        assertThatThrownBy(failing.ended()::join).hasCauseInstanceOf(IllegalStateException.class);
+        failing.close();
+        assertThat(failing.position()).isEqualTo(handled.get(0).at().next());
+
+        CompletableFuture<EventSubscription> closing = new CompletableFuture<>();
+        closing.complete(client.subscribe(Grants.Given.class, failing.position(), event -> {
+            handled.add(event);
+            closing.join().close();
+        }));
+        closing.join().ended().join();
+        await().until(() -> !closing.join().position().equals(failing.position()));
+        assertThat(closing.join().position()).isEqualTo(handled.get(1).at().next());
+        assertThat(handled).extracting(event -> event.event().note()).containsExactly("order 51", "order 52");
     }
 
     @Test
