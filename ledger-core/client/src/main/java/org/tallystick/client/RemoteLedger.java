@@ -48,6 +48,7 @@ import org.tallystick.internal.remote.WireCodec;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
@@ -55,7 +56,9 @@ import org.tallystick.model.SignedTransaction;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
+import org.tallystick.schema.decoder.SchemaDecoder;
 import org.tallystick.spi.consensus.ConsensusEngine;
+import org.tallystick.support.Experimental;
 import org.tallystick.support.internal.Throwables;
 
 /**
@@ -272,7 +275,38 @@ public final class RemoteLedger implements LedgerClient {
         if (session.isClosed()) {
             throw new LedgerClosedException();
         }
-        return new RemoteSubscription<>(session, codecs, type, from, listener).start();
+        RemoteSubscription.EventDecoder<E> decoder =
+                event -> type.cast(codecs.codec(type).event(event));
+        Optional<String> name = Optional.of(type.getSimpleName());
+        return new RemoteSubscription<>(session, codecs, codecs.codec(type).id(), name, decoder, from, listener)
+                .start();
+    }
+
+    /**
+     * Like {@link #subscribe(Class, ChainCursor, Consumer)}, for all events of a contract in their order, and without its classes.
+     * That includes the events that a later version adds. The client needs the right to read the whole contract.
+     *
+     * @throws IllegalArgumentException if the ledger has no such contract
+     */
+    @Experimental
+    public EventSubscription subscribe(
+            ContractId contract, ChainCursor from, Consumer<FinalEvent<DecodedEvent>> listener) {
+        if (session.isClosed()) {
+            throw new LedgerClosedException();
+        }
+        schemaOf(contract);
+        RemoteSubscription.EventDecoder<DecodedEvent> decoder =
+                event -> new DecodedEvent(schemaOf(contract).event(event));
+        return new RemoteSubscription<>(session, codecs, contract, Optional.empty(), decoder, from, listener).start();
+    }
+
+    private SchemaDecoder schemaOf(ContractId contract) {
+        SchemaDecoder schema = codecs.schemas().get(contract.name());
+        if (schema == null) {
+            throw new IllegalArgumentException("the ledger has no contract " + contract + "; it has "
+                    + codecs.schemas().keySet());
+        }
+        return schema;
     }
 
     @Override

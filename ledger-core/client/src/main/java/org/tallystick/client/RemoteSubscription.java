@@ -69,7 +69,8 @@ final class RemoteSubscription<E extends Event> implements EventSubscription {
     private final GatewaySession session;
     private final ContractCodecs codecs;
     private final ContractId contract;
-    private final Class<E> type;
+    private final Optional<String> name; // empty for all events of the contract
+    private final EventDecoder<E> decoder;
     private final Consumer<FinalEvent<E>> listener;
     private final List<GatewayEndpoint> gateways;
     private CompletableFuture<Void> lastStep = CompletableFuture.completedFuture(null); // guarded by this
@@ -101,16 +102,24 @@ final class RemoteSubscription<E extends Event> implements EventSubscription {
         }
     }
 
+    /** Turns an event into what the listener receives. */
+    interface EventDecoder<E> {
+        E decode(ContractEvent event) throws MalformedException;
+    }
+
     RemoteSubscription(
             GatewaySession session,
             ContractCodecs codecs,
-            Class<E> type,
+            ContractId contract,
+            Optional<String> name,
+            EventDecoder<E> decoder,
             ChainCursor from,
             Consumer<FinalEvent<E>> listener) {
         this.session = session;
         this.codecs = codecs;
-        this.contract = codecs.codec(type).id();
-        this.type = type;
+        this.contract = contract;
+        this.name = name;
+        this.decoder = decoder;
         this.position = Objects.requireNonNull(from, "from");
         this.afterLastEvent = from;
         this.listener = Objects.requireNonNull(listener, "listener");
@@ -157,7 +166,7 @@ final class RemoteSubscription<E extends Event> implements EventSubscription {
                             action.run();
                         }
                     } catch (RuntimeException | Error e) {
-                        LOG.warn("the subscription to {} has ended at {}", type.getSimpleName(), position, e);
+                        LOG.warn("the subscription to {} has ended at {}", name.orElse(contract.name()), position, e);
                         fail(e);
                     }
                 },
@@ -239,7 +248,7 @@ final class RemoteSubscription<E extends Event> implements EventSubscription {
         for (ContractEvent event : receipt.events()) {
             ChainCursor at = new ChainCursor(receipt.height(), index++, Optional.of(block));
             if (event.contract().equals(contract)
-                    && event.name().equals(type.getSimpleName())
+                    && name.map(event.name()::equals).orElse(true)
                     && !at.isBefore(position)
                     && !isOver()) {
                 E decoded = decodeFrom(gateway, event);
@@ -279,7 +288,7 @@ final class RemoteSubscription<E extends Event> implements EventSubscription {
                     .join();
         }
         try {
-            return type.cast(codecs.codec(type).event(event));
+            return decoder.decode(event);
         } catch (MalformedException e) {
             throw new LedgerException(
                     "event " + event.name() + " of " + contract + " cannot be read with the records that this"
@@ -312,7 +321,7 @@ final class RemoteSubscription<E extends Event> implements EventSubscription {
 
         void open() {
             String path =
-                    "encoded/" + (mode.hasReceipts() ? "receipts/" : "events/") + contract + "/" + type.getSimpleName()
+                    "encoded/" + (mode.hasReceipts() ? "receipts/" : "events/") + contract + "/" + name.orElse("*")
                             + "?from=" + from() + "&chain=" + session.settings().chainId();
             long minHeight = position.hash().isPresent() ? position.height() : 0;
             HttpRequest.Builder request = gateway.request(path).header("ledger-min-height", Long.toString(minHeight));

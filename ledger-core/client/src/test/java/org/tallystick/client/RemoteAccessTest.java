@@ -81,6 +81,26 @@ class RemoteAccessTest extends RemoteFixture {
     }
 
     @Test
+    void allEventsOfAContractNeedItsWholeScopeButNotItsClasses() throws InterruptedException {
+        first.publicScope("client").publicScope("contracts/grants/Given").publicScope("contracts/token");
+        open(Town.node(directory));
+        Town.call(node, CallBatch.of(grant(1), new TokenContract.Issue("EUR", Town.id(FAMILY), Amount.of(5))));
+        RemoteLedger client = connect(first.uri());
+        BlockingQueue<FinalEvent<DecodedEvent>> events = new LinkedBlockingQueue<>();
+
+        assertThatThrownBy(client.subscribe(new Grants().id(), ChainCursor.START, events::add)
+                        .ended()::join)
+                .hasCauseInstanceOf(GatewayException.class);
+        assertThat(events).isEmpty();
+        client.subscribe(TokenContract.ID, ChainCursor.START, events::add);
+        FinalEvent<DecodedEvent> event = events.take();
+        assertThat(event.receipt().events())
+                .singleElement()
+                .matches(raw -> raw.contract().equals(TokenContract.ID)
+                        && raw.name().equals(event.event().value().type().name()));
+    }
+
+    @Test
     void aNarrowScopeDisclosesOnlyItsEventsAndTheReadersOwnTransactions() throws InterruptedException {
         first.publicScope("client").publicScope("contracts/grants/Given").publicScope("contracts/grants/WhoAsks");
         open(Town.node(directory));

@@ -61,7 +61,12 @@ public record AccessScope(String path) {
             return CONTRACTS;
         }
         AccessScope wholeContract = CONTRACTS.child(contract.get());
-        return parameters.find("name").map(wholeContract::child).orElse(wholeContract);
+        return selectedName(parameters).map(wholeContract::child).orElse(wholeContract);
+    }
+
+    /** The parameter {@code name}; empty if it is absent or {@code *}, which selects all names. */
+    public static Optional<String> selectedName(RequestParameters parameters) {
+        return parameters.find("name").filter(name -> !name.equals("*"));
     }
 
     /**

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.Ledger;
+import org.tallystick.gateway.internal.access.AccessScope;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestParameters;
@@ -92,7 +93,7 @@ public final class StreamRoutes {
         from.requireOn(ledger);
         requireRetained(kind, from.height());
         return CompletableFuture.completedFuture(
-                new EventStream(kind, parameters.find("contract"), parameters.find("name"), from));
+                new EventStream(kind, parameters.find("contract"), AccessScope.selectedName(parameters), from));
     }
 
     /**
