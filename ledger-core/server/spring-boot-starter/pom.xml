@@ -17,6 +17,7 @@
   <properties>
     <test.processes>2</test.processes>
     <flyway.version>11.7.2</flyway.version>
+    <modulith.version>1.4.13</modulith.version>
     <!-- Spring's classes name annotations that it does not bring; ours name Spring's, which the application brings. -->
     <lint.of.module>,-classfile,-exports</lint.of.module>
   </properties>
@@ -120,6 +121,19 @@
       <artifactId>micrometer-core</artifactId>
       <version>${micrometer.version}</version>
       <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.modulith</groupId>
+      <artifactId>spring-modulith-events-core</artifactId>
+      <version>${modulith.version}</version>
+      <optional>true</optional>
+      <!-- Spring has its own bridge for Commons Logging. -->
+      <exclusions>
+        <exclusion>
+          <groupId>org.slf4j</groupId>
+          <artifactId>jcl-over-slf4j</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -237,6 +251,30 @@
       <artifactId>hibernate-core</artifactId>
       <version>6.6.29.Final</version>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.modulith</groupId>
+      <artifactId>spring-modulith-events-jdbc</artifactId>
+      <version>${modulith.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.modulith</groupId>
+      <artifactId>spring-modulith-events-jackson</artifactId>
+      <version>${modulith.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 

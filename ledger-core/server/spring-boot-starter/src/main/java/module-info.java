@@ -16,12 +16,16 @@ module org.tallystick.spring {
     requires static com.fasterxml.jackson.databind;
     requires static flyway.core;
     requires static micrometer.core;
+    requires static micrometer.commons;
+    requires static micrometer.observation;
     requires static org.postgresql.jdbc;
     requires static org.tallystick.cli;
     requires static org.tallystick.testkit;
     requires static spring.boot.actuator;
     requires static spring.boot.health;
     requires static spring.jdbc;
+    requires static spring.modulith.events.api;
+    requires static spring.modulith.events.core;
     requires static spring.test;
     requires static spring.tx;
     requires static tools.jackson.databind;

@@ -10,6 +10,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
+import org.tallystick.model.Parameters;
 import org.tallystick.model.SignedTransaction;
 
 /**
@@ -58,6 +59,11 @@ public interface Ledger extends LedgerClient {
 
     /** Returns the validators and parameters in effect for the block after this node's head. */
     LedgerConfig config();
+
+    @Override
+    default Parameters parameters() {
+        return config().parameters();
+    }
 
     @Override
     default CompletableFuture<TransactionStatus> status(Hash transactionId) {

@@ -13,6 +13,7 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
+import org.tallystick.model.Parameters;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.proof.LightClient;
@@ -31,6 +32,9 @@ public interface LedgerClient extends AutoCloseable {
 
     /** The chain id: the hash of the genesis. */
     Hash chainId();
+
+    /** Returns the parameters for the next block. A remote client has them from its latest response, unverified. */
+    Parameters parameters();
 
     /**
      * Returns a client for a single-key account. Cheap enough to call per request.

@@ -62,6 +62,7 @@ class DocumentsTest {
             "run/create-a-network.md",
             "run/configure.md",
             "run/monitor.md",
+            "run/spring.md",
             "run/backup-and-upgrade.md",
             "run/change-validators.md",
             "start/proofs.md");
@@ -83,6 +84,7 @@ class DocumentsTest {
                 "examples/municipality/contracts/src",
                 "examples/municipality/certificates/src",
                 "ledger-core/server/gateway/src/test",
+                "ledger-core/server/spring-boot-starter/src/test",
                 "ledger-core/extensions/ballot/src/test")) {
             for (Path source : files(ROOT.resolve(directory), ".java")) {
                 sources.append(withoutSpace(Files.readString(source)));

@@ -52,6 +52,7 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.Parameters;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.LightClient;
@@ -115,6 +116,11 @@ public final class RemoteLedger implements LedgerClient {
     @Override
     public Hash chainId() {
         return session.settings().chainId();
+    }
+
+    @Override
+    public Parameters parameters() {
+        return signing.parameters();
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.tallystick.spring;
 import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,16 +20,17 @@ import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.Metrics;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.node.SettingException;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /** Finds the {@link LedgerEventListener}s. They stop after the web server, and before the node and the database close. */
-final class LedgerListeners implements SmartLifecycle {
+final class LedgerListeners implements SmartLifecycle, LedgerMeters.Source {
     private static final int MAX_NAME_LENGTH = 100; // the column width
 
     /** Lower than the web server's phases, so listeners start before it and stop after it. */
-    private static final int PHASE = DEFAULT_PHASE - 4_096;
+    static final int PHASE = DEFAULT_PHASE - 4_096;
 
     private final ConfigurableListableBeanFactory beans;
     private final Ledger ledger;
@@ -215,6 +217,14 @@ final class LedgerListeners implements SmartLifecycle {
     /** Returns the blocked listeners with their reasons. */
     Map<String, String> failing() {
         return warnings.byListener();
+    }
+
+    @Override
+    public List<Metrics.Series> series() {
+        return List.of(Metrics.Series.of(
+                "tallystick_listeners_failing",
+                "Listeners whose last attempt failed, or hangs",
+                failing().size()));
     }
 
     /** Waits up to ten seconds for in-flight events. */

@@ -51,26 +51,44 @@ abstract class LedgerMeters implements SmartLifecycle {
         }
     }
 
+    /** A bean of the starter that has metrics, with or without a node. */
+    interface Source {
+        List<Metrics.Series> series();
+    }
+
+    /** Metrics of an application without a node. */
+    @ConditionalOnClass(name = "io.micrometer.core.instrument.MeterRegistry")
+    static final class OfClient extends LedgerMeters {
+        private final List<Source> sources;
+
+        OfClient(ObjectProvider<Source> sources, ObjectProvider<MeterRegistry> registries) {
+            super(registries, new TaskWarnings());
+            this.sources = sources.stream().toList();
+        }
+
+        @Override
+        List<Metrics.Series> series() {
+            return sources.stream().flatMap(source -> source.series().stream()).toList();
+        }
+    }
+
     /** Metrics of a single node. */
     @ConditionalOnClass(name = "io.micrometer.core.instrument.MeterRegistry")
     static final class OfLedger extends LedgerMeters {
         private final Ledger ledger;
-        private final LedgerListeners listeners;
+        private final List<Source> sources;
 
-        OfLedger(Ledger ledger, LedgerListeners listeners, ObjectProvider<MeterRegistry> registries) {
+        OfLedger(Ledger ledger, List<Source> sources, ObjectProvider<MeterRegistry> registries) {
             super(registries, ledger.operations().taskWarnings());
             this.ledger = ledger;
-            this.listeners = listeners;
+            this.sources = sources;
         }
 
         @Override
         List<Metrics.Series> series() {
             List<Metrics.Series> all =
                     new ArrayList<>(ledger.operations().metrics().series());
-            all.add(Metrics.Series.of(
-                    "tallystick_listeners_failing",
-                    "Listeners whose last attempt failed, or hangs",
-                    listeners.failing().size()));
+            sources.forEach(source -> all.addAll(source.series()));
             return all;
         }
     }

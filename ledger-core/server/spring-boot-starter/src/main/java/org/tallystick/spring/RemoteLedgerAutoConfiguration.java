@@ -28,7 +28,7 @@ import org.tallystick.node.SettingException;
 @AutoConfiguration
 @ConditionalOnProperty(name = "tallystick.enabled", matchIfMissing = true)
 @Conditional(RemoteLedgerAutoConfiguration.HasGateways.class)
-@Import(ContractBeans.class)
+@Import({ContractBeans.class, LedgerMeters.OfClient.class})
 final class RemoteLedgerAutoConfiguration {
     private static final String PROPERTY = StarterProperties.PREFIX + StarterProperties.CLIENT_GATEWAYS.key();
 

@@ -137,7 +137,7 @@ class SpringOnPostgresIT {
             strings = {
                 "schema-locations=classpath:migrations/V1__index.sql",
                 "data-locations=classpath:migrations/V1__index.sql",
-                "platform=postgresql"
+                "platform=bell"
             })
     void aScriptDoesSoToo(String choice) {
         host(SqlInitializationAutoConfiguration.class)

@@ -1,0 +1,31 @@
+package org.tallystick.spring;
+
+import org.tallystick.contract.Call;
+import org.tallystick.model.Hash;
+import org.tallystick.support.Experimental;
+
+/**
+ * A transactional outbox: a call reaches the ledger only if the application's database transaction commits, and then takes effect
+ * once. The bean exists if the application has Spring Modulith's event publication registry, which stores the calls. Thread-safe.
+ */
+@Experimental
+public interface LedgerOutbox {
+    /**
+     * Stores a call in the current database transaction, without contacting the ledger. After the commit, the application's
+     * account sends it until it is final, also after a restart. Calls are not ordered. One that is still pending after half of the
+     * idempotency key's lifetime is reported instead of sent.
+     *
+     * @param idempotencyKey unique among the account's writes, such as {@code "sale-4711"}; stored on-chain
+     * @throws IllegalStateException if no transaction is active
+     * @throws IllegalArgumentException if the key is not 1 to 128 printable ASCII characters, or no contract declares the call
+     */
+    void call(String idempotencyKey, Call<?> call);
+
+    /**
+     * The application event for a call that has reverted, and is not sent again. It is published in the database transaction that
+     * removes the call from the outbox. If a listener throws, the call stays there.
+     *
+     * @param code as in {@link org.tallystick.api.RevertedException#code()}
+     */
+    record Reverted(String idempotencyKey, String code, Hash transactionId) {}
+}

@@ -1,0 +1,52 @@
+package org.tallystick.spring;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.modulith.events.core.EventPublicationRepository;
+import org.springframework.transaction.event.TransactionalApplicationListenerAdapter;
+import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.util.function.SingletonSupplier;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.LedgerClient;
+
+/** Provides the {@link LedgerOutbox} if the application has a store for Spring Modulith's event publications. */
+@AutoConfiguration(
+        after = {LedgerAutoConfiguration.class, RemoteLedgerAutoConfiguration.class},
+        afterName = "org.springframework.modulith.events.config.EventPublicationAutoConfiguration")
+@ConditionalOnClass(EventPublicationRepository.class)
+@ConditionalOnBean({EventPublicationRepository.class, AccountClient.class})
+@ConditionalOnSingleCandidate(LedgerClient.class)
+@Import(LedgerOutboxAutoConfiguration.IgnoredResubmissions.class)
+final class LedgerOutboxAutoConfiguration {
+    /** The account is resolved on first use, since an application that only reads has no key. */
+    @Bean
+    ModulithOutbox ledgerOutbox(
+            LedgerClient ledger,
+            ObjectProvider<AccountClient> account,
+            EventPublicationRepository repository,
+            ObjectProvider<TransactionOperations> transactions,
+            ApplicationEventPublisher publisher) {
+        return new ModulithOutbox(
+                ledger,
+                SingletonSupplier.of(account::getObject),
+                repository,
+                transactions.getIfUnique(TransactionOperations::withoutTransaction),
+                publisher);
+    }
+
+    /** The outbox retries its own rows. Without this listener, Modulith would log an error for each that the application resubmits. */
+    static final class IgnoredResubmissions
+            extends TransactionalApplicationListenerAdapter<PayloadApplicationEvent<OutboxEntry>> {
+        IgnoredResubmissions() {
+            super(event -> {});
+            setListenerId(ModulithOutbox.LISTENER_ID);
+        }
+    }
+}
