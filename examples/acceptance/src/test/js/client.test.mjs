@@ -127,6 +127,12 @@ test('a call with an idempotency key runs once, and the proof of its repeat show
   });
 });
 
+test('a gateway serves read barriers and position tokens', async () => {
+  await client.readBarrier();
+  await client.awaitPosition(await client.positionToken());
+  await assert.rejects(client.awaitPosition('12'), { reason: 'MALFORMED' });
+});
+
 test('no byte of a proof can change', async () => {
   const ofTransaction = await client.proveTransaction((await give(client, 1)).id);
   const ofRow = await client.proveRow('grants', 'given', 1);

@@ -207,6 +207,25 @@ test('after a call no older answer is taken, until the ledger says that it has l
   );
 });
 
+test('a barrier or a token sets the height of later reads, and a forged token leaves it', async (context) => {
+  const position = (/** @type {string} */ height) => Response.json({ height, token: `at-${height}` });
+  const answers = [position('4'), position('7'), problem(409, 'POSITION_MISMATCH'), position('7')];
+  const { client, requests } = await clientWith(context, ...answers);
+  await client.readBarrier();
+  await client.awaitPosition('at-6');
+  await assert.rejects(client.awaitPosition('forged'), { reason: 'POSITION_MISMATCH' });
+  assert.equal(await client.positionToken(), 'at-7');
+  assert.deepEqual(
+    requests.map(({ url, headers }) => [url.pathname + url.search, headers.get('ledger-min-height')]),
+    [
+      ['/v1/read-barrier', null],
+      ['/v1/position?after=at-6', '4'],
+      ['/v1/position?after=forged', '7'],
+      ['/v1/position', '7'],
+    ],
+  );
+});
+
 test('a stream asks for its position, resumes there, and polls when the gateway has no place', async (context) => {
   const { client, requests } = await clientWith(
     context,

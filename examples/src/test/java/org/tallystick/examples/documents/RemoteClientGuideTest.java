@@ -55,6 +55,8 @@ class RemoteClientGuideTest {
                     .connect()) {
                 subscribe(ledger);
                 verify(ledger, writeOnce(ledger));
+                readLatest(ledger);
+                readAfter(node, ledger);
             }
         }
     }
@@ -83,6 +85,20 @@ class RemoteClientGuideTest {
                 .join();
 
         return result.receipt().transactionId();
+    }
+
+    private void readLatest(LedgerClient ledger) {
+        ledger.readBarrier().join();
+        List<Guestbook.Entry> entries = ledger.query(new Guestbook.Read(0)).join();
+
+        assertThat(entries).hasSize(2);
+    }
+
+    private void readAfter(LedgerClient writer, LedgerClient reader) {
+        String token = writer.positionToken().join();
+        reader.awaitPosition(token).join();
+
+        assertThat(reader.query(new Guestbook.Read(0)).join()).hasSize(2);
     }
 
     private void subscribe(LedgerClient ledger) {

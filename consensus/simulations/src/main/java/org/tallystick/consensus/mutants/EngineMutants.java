@@ -207,5 +207,27 @@ final class EngineMutants {
                     "an unused key needs a quorum of the others",
                     new Edit(BFT + "BftProtocol.java", "journalComplete || isFirstUse", "journalComplete")));
 
+    /** Bugs of the rule Read barrier, for {@link BarrierHunt}. */
+    static final List<Mutant> READ_BARRIER = List.of(
+            Mutant.of(
+                    "a barrier shares a round that has begun",
+                    new Edit(
+                            CORE + "internal/engine/ReadBarriers.java",
+                            "if (next == null) {",
+                            "if (running != null) { return running.result(); } if (next == null) {")),
+            Mutant.of(
+                    "f + 1 reports complete a barrier",
+                    new Edit(BFT + "BarrierRound.java", ">= committee.quorum()", "> committee.maxFaulty()")),
+            Mutant.of(
+                    "a barrier asks only for final views",
+                    new Edit(BFT + "BarrierRound.java", "core.views().topNotarized()", "core.views().headView()"),
+                    new Edit(BFT + "BarrierReporter.java", "core.views().topNotarized()", "core.views().headView()")),
+            Mutant.of(
+                    "a barrier ends with its epoch",
+                    new Edit(
+                            BFT + "BftProtocol.java",
+                            "epoch.handle(new EngineEvent.ReadBarrier(barrier), effects)",
+                            "effects.accept(new Effect.CompleteBarrier(barrier))")));
+
     private EngineMutants() {}
 }

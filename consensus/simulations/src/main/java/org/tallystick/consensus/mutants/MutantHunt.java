@@ -34,6 +34,7 @@ public record MutantHunt(Path root, long firstSeed, long maxRuns, Duration maxPr
     static List<Mutant> all() {
         List<Mutant> all = new ArrayList<>(EngineMutants.ALL);
         all.addAll(EngineMutants.FIRST_START);
+        all.addAll(EngineMutants.READ_BARRIER);
         all.addAll(NodeMutants.ALL);
         all.addAll(NodeMutants.SYNC);
         all.addAll(AttachmentMutants.ALL);
@@ -81,6 +82,8 @@ public record MutantHunt(Path root, long firstSeed, long maxRuns, Duration maxPr
         Class<?> hunter = AttachmentMutants.ALL.contains(mutant) ? AttachmentHunt.class : Hunt.class;
         if (EngineMutants.FIRST_START.contains(mutant)) {
             hunter = FirstStartHunt.class;
+        } else if (EngineMutants.READ_BARRIER.contains(mutant)) {
+            hunter = BarrierHunt.class;
         }
         Class<?> hunt = MutantLoader.of(mutant.sources(root)).loadClass(hunter.getName());
         Map<?, ?> found =

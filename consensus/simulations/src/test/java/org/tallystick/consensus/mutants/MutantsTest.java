@@ -53,6 +53,19 @@ class MutantsTest {
 
     @Test
     @LongRun
+    @Tag("slow")
+    void randomScenariosFindStaleReadBarriers() throws Exception {
+        MutantHunt hunt = new MutantHunt(MutantHunt.enclosingCheckout(), 1, 300, Duration.ofDays(1), 1);
+        List<Mutant> mutants = EngineMutants.READ_BARRIER;
+        for (Mutant mutant : mutants.subList(0, RunLength.of(1, mutants.size()))) {
+            assertThat(hunt.search(mutant.name()).violation())
+                    .as(mutant.name())
+                    .hasValueSatisfying(violation -> assertThat(violation).contains("SAFETY: a read barrier"));
+        }
+    }
+
+    @Test
+    @LongRun
     void randomScenariosFindAHaltedSyncAndADestructiveSnapshot() throws Exception {
         assumeTrue(RunLength.isFull(), "each bug costs a compilation and about a hundred runs");
         MutantHunt hunt = new MutantHunt(MutantHunt.enclosingCheckout(), 1, 300, Duration.ofDays(1), 1);

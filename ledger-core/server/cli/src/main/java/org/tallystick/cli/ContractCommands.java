@@ -352,8 +352,12 @@ final class ContractCommands {
         @Parameters(paramLabel = PARAM_LABEL, hideParamSyntax = true, description = HELP)
         private List<String> args = new ArrayList<>();
 
+        @CommandLine.Mixin
+        private RunningNode.BarrierOption barrier;
+
         @Override
         public Reply run(RunningNode node) throws MalformedException {
+            barrier.await(node);
             ParsedOperation query = ParsedOperation.of(node, args, ContractSchema::queries);
             QueryResult result = node.ledger()
                     .state()

@@ -45,8 +45,12 @@ final class HistoryCommand implements Remote {
     @Mixin
     private AsOfOption asOfOption;
 
+    @Mixin
+    private RunningNode.BarrierOption barrier;
+
     @Override
     public Reply run(RunningNode node) throws MalformedException {
+        barrier.await(node);
         SchemaDecoder decoder = node.decoder(args.isEmpty() ? "" : args.get(0));
         Table table = tableIn(decoder);
         Bytes key = ContractCommands.parseKey(decoder, table, args.subList(2, args.size()));

@@ -211,7 +211,7 @@ final class KeyValueCommands implements NamedStoreCommand.Family {
     }
 
     @Command(name = "get", description = "Print the value of a key; --json adds version and owner.")
-    static final class GetKey extends NamedStoreCommand {
+    static final class GetKey extends NamedStoreCommand.Read {
         @Parameters(index = "1", paramLabel = "KEY", description = KEY_HELP)
         private String key;
 
@@ -232,7 +232,7 @@ final class KeyValueCommands implements NamedStoreCommand.Family {
     }
 
     @Command(name = "prove", description = "Write a proof of a key's value or absence into a new file.")
-    static final class ProveKey extends NamedStoreCommand {
+    static final class ProveKey extends NamedStoreCommand.Read {
         @Parameters(index = "1", paramLabel = "KEY", description = KEY_HELP)
         private String key;
 
@@ -247,7 +247,7 @@ final class KeyValueCommands implements NamedStoreCommand.Family {
     }
 
     @Command(name = "list", description = "List keys in order: key, version and value.")
-    static final class ListByPrefix extends NamedStoreCommand {
+    static final class ListByPrefix extends NamedStoreCommand.Read {
         @Parameters(index = "1", arity = "0..1", paramLabel = "PREFIX", description = PREFIX_HELP)
         private String prefix = "";
 

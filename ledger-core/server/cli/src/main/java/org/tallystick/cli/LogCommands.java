@@ -137,7 +137,7 @@ final class LogCommands implements NamedStoreCommand.Family {
     }
 
     /** A command about an entry that must exist. */
-    abstract static class EntryCommand extends NamedStoreCommand {
+    abstract static class EntryCommand extends NamedStoreCommand.Read {
         @Parameters(index = "1", paramLabel = "INDEX", description = "The index of the entry, from 0.")
         long index;
 
@@ -172,7 +172,7 @@ final class LogCommands implements NamedStoreCommand.Family {
     }
 
     @Command(name = "read", description = "List entries: index, time, sender and content.")
-    static final class ReadEntries extends NamedStoreCommand {
+    static final class ReadEntries extends NamedStoreCommand.Read {
         @Option(names = "--from", paramLabel = "INDEX", description = "The first entry. Default: 0.")
         private long from;
 
@@ -194,7 +194,7 @@ final class LogCommands implements NamedStoreCommand.Family {
     }
 
     @Command(name = "size", description = "Print the number of entries.")
-    static final class ShowSize extends NamedStoreCommand {
+    static final class ShowSize extends NamedStoreCommand.Read {
         @Override
         Reply execute(RunningNode node) {
             String size = node.ledger().log(name).size().join().toString();

@@ -55,6 +55,7 @@ abstract class NamedStoreCommand implements Remote {
 
     @Override
     public final Reply run(RunningNode node) throws Exception {
+        prepare(node);
         String contract = spec.parent().name();
         if (!node.ledger().state().schemas().containsKey(contract)) {
             throw Exit.USAGE.because(ReleaseRules.describeMissing(contract));
@@ -62,6 +63,9 @@ abstract class NamedStoreCommand implements Remote {
         StoreRecords.requireName(name);
         return execute(node);
     }
+
+    /** Runs before the command looks at the state. */
+    void prepare(RunningNode node) {}
 
     abstract Reply execute(RunningNode node) throws Exception;
 
@@ -94,6 +98,17 @@ abstract class NamedStoreCommand implements Remote {
 
     static Map<String, Object> toJson(Content content) {
         return object(content.text().isPresent() ? "text" : "bytes", asText(content));
+    }
+
+    /** A command that reads the state once. */
+    abstract static class Read extends NamedStoreCommand {
+        @Mixin
+        private RunningNode.BarrierOption barrier;
+
+        @Override
+        final void prepare(RunningNode node) {
+            barrier.await(node);
+        }
     }
 
     /** A command that sends one call. */
@@ -166,7 +181,7 @@ abstract class NamedStoreCommand implements Remote {
     }
 
     @Command(name = "access", description = "Show the owner and who may write.")
-    static final class ShowAccess extends NamedStoreCommand {
+    static final class ShowAccess extends Read {
         @Override
         Reply execute(RunningNode node) {
             WriteAccess access = requireExists(node);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.CompletionException;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
@@ -124,6 +125,27 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
                 return key == null ? client : client.withIdempotencyKey(key);
             } catch (IllegalArgumentException e) {
                 throw Exit.USAGE.because("--idempotency-key: " + e.getMessage());
+            }
+        }
+    }
+
+    /** The option of the commands that read the state. */
+    static final class BarrierOption {
+        @Option(
+                names = "--read-barrier",
+                description = "First wait until this node has every block that is final on any node.")
+        private boolean isRequested;
+
+        void await(RunningNode node) {
+            try {
+                if (isRequested) {
+                    node.ledger().readBarrier().join();
+                }
+            } catch (CompletionException e) {
+                throw e.getCause() instanceof UnsupportedOperationException
+                        ? Exit.USAGE.because("the consensus engine "
+                                + node.ledger().genesis().engine() + " has no read barrier; omit --read-barrier")
+                        : e;
             }
         }
     }

@@ -4,17 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.tallystick.internal.codec.JsonText.object;
 
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBusyException;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.store.Content;
@@ -34,6 +39,7 @@ import org.tallystick.proof.LogEntryProof;
 @Tag("slow")
 class LogAndKeyValueCommandsTest extends Terminal {
     private String clerk;
+    private volatile RuntimeException barrierFailure;
 
     @Test
     void theStoresAreActivatedWrittenReadWatchedAndProven() throws Exception {
@@ -41,7 +47,7 @@ class LogAndKeyValueCommandsTest extends Terminal {
         try (Ledger ledger = RunCommand.open(settings, new StartProgress(line -> {}), health -> {});
                 ServerSocketChannel control = ControlSocket.listen(settings)) {
             new Thread(new FutureTask<>(() -> {
-                        ControlSocket.serve(control, new RunningNode(ledger, settings));
+                        ControlSocket.serve(control, new RunningNode(withFailingBarrier(ledger), settings));
                         return null;
                     }))
                     .start();
@@ -56,7 +62,33 @@ class LogAndKeyValueCommandsTest extends Terminal {
             proofsAreVerifiedOffline();
             theGatewayServesTheSame(new GatewayCaller(ledger));
             aCommandWithAnIdempotencyKeyWritesOnce();
+            aReadFailsWithItsBarrier();
         }
+    }
+
+    /** Returns a ledger whose read barriers fail once {@link #barrierFailure} is set. */
+    private Ledger withFailingBarrier(Ledger ledger) {
+        InvocationHandler handler = (proxy, method, arguments) -> {
+            if (barrierFailure != null && method.getName().equals("readBarrier")) {
+                return CompletableFuture.failedFuture(barrierFailure);
+            }
+            try {
+                return method.invoke(ledger, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        };
+        return (Ledger) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Ledger.class}, handler);
+    }
+
+    private void aReadFailsWithItsBarrier() {
+        barrierFailure = new LedgerBusyException("no quorum");
+        for (String read : List.of("log read sales", "kv get config k", "query log", "history kv")) {
+            fails(read + " --read-barrier", Exit.NOT_READY, "no quorum");
+        }
+        barrierFailure = new UnsupportedOperationException();
+        fails("log size sales --read-barrier", Exit.USAGE, "has no read barrier; omit --read-barrier");
+        assertThat(ok("a", "log size sales")).isEqualTo("1");
     }
 
     private NodeSettings createNetwork() throws Exception {
@@ -139,7 +171,7 @@ class LogAndKeyValueCommandsTest extends Terminal {
                 .contains("repeats");
         fails("kv put sales k v --idempotency-key sale-1", Exit.REJECTED, "give each write its own key");
         fails("log append sales sold --idempotency-key " + "k".repeat(129), Exit.USAGE, "1 to 128");
-        assertThat(ok("a", "log size sales")).isEqualTo("1");
+        assertThat(ok("a", "log size sales --read-barrier")).isEqualTo("1");
     }
 
     private void keysAreComparedSetListedAndDeleted() throws Exception {

@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.BlockRef;
-import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBusyException;
-import org.tallystick.consensus.bft.BftSimEngine;
+import org.tallystick.consensus.mutants.BarrierHunt;
 import org.tallystick.model.Parameters;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.testkit.LongRun;
@@ -20,11 +18,8 @@ import org.tallystick.testkit.RunLength;
 import org.tallystick.testkit.SimCrypto;
 import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimLatency;
-import org.tallystick.testkit.sim.SimMachine;
 import org.tallystick.testkit.sim.SimProbe;
 import org.tallystick.testkit.sim.SimWorkload;
-import org.tallystick.testkit.sim.scenario.Scenario;
-import org.tallystick.testkit.sim.scenario.SimRun;
 
 /** After a read barrier, a node has every block that was final on any node when the barrier began. */
 class ReadBarrierTest {
@@ -32,77 +27,14 @@ class ReadBarrierTest {
     private static final long SECOND = 1_000 * MILLI;
     private static final int OBSERVER = 4;
 
-    /** Calls barriers on random nodes while the faults of a scenario are active, and checks each result. */
-    private static final class Reader implements SimProbe {
-        private final SplittableRandom random;
-        private SimCluster cluster;
-        private boolean isStopped;
-        private int completed;
-        private int begunBehind;
-
-        Reader(long seed) {
-            random = new SplittableRandom(seed);
-        }
-
-        @Override
-        public void starting(SimCluster started) {
-            cluster = started;
-            cluster.scheduler().after(MILLI, this::readAndRepeat);
-        }
-
-        private void readAndRepeat() {
-            if (isStopped) {
-                return;
-            }
-            List<SimMachine> running = cluster.running();
-            if (!running.isEmpty()) {
-                running.get(random.nextInt(running.size())).asApplication(this::read);
-            }
-            cluster.scheduler().after(random.nextLong(random.nextBoolean() ? 10 * MILLI : SECOND), this::readAndRepeat);
-        }
-
-        private void read(Ledger ledger) {
-            long required = cluster.checks().head();
-            boolean isBehind = ledger.head().height() < required;
-            var unused = ledger.readBarrier().thenAccept(head -> {
-                completed++;
-                begunBehind += isBehind ? 1 : 0;
-                if (head.height() < required) {
-                    cluster.checks().violation("a barrier ended at block " + head.height() + ", not " + required);
-                }
-            });
-        }
-
-        @Override
-        public void workloadFinished(SimCluster finished) {
-            isStopped = true;
-        }
-    }
-
     /** The scenarios have partitions, restarts, restored disks, Byzantine validators, observers and epoch changes. */
     @Test
     @Tag("slow")
     @LongRun
     void noFaultMakesABarrierStaleAndAllCompleteAfterwards() {
-        int completed = 0;
-        int begunBehind = 0;
-        long first = Long.getLong("first", 1);
-        for (long seed = first; seed < first + Long.getLong("runs", RunLength.of(12, 1_000)); seed++) {
-            Reader reader = new Reader(seed);
-            Scenario scenario = Scenario.random(seed, new BftSimEngine());
-            SimRun.Result result = SimRun.run(scenario, SimCrypto.MOCK, SimRuns.nodes(), null, reader);
-
-            assertThat(result.violations()).as("seed %d", seed).isEmpty();
-            for (SimMachine machine : reader.cluster.running()) {
-                assertThat(barrier(reader.cluster, machine.number()))
-                        .as("seed %d, n%d", seed, machine.number())
-                        .isCompleted();
-            }
-            completed += reader.completed;
-            begunBehind += reader.begunBehind;
+        for (long seed = 1; seed <= Long.getLong("runs", RunLength.of(12, 1_000)); seed++) {
+            assertThat(BarrierHunt.run(seed)).as("seed %d", seed).isEmpty();
         }
-        System.out.println("barriers: " + completed + ", of which on a node that was behind: " + begunBehind);
-        assertThat(begunBehind).isPositive();
     }
 
     private static CompletableFuture<BlockRef> begin(SimCluster cluster, int machine) {

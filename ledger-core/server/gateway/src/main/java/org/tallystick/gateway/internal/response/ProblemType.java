@@ -206,6 +206,14 @@ public enum ProblemType {
      */
     WRONG_CHAIN(HttpStatus.MISDIRECTED_REQUEST),
     /**
+     * The node has another block at the height of a position token, or has skipped that height with a snapshot.
+     *
+     * <p>Retry: no.
+     *
+     * <p>Remedy: Get a new token, or use a read barrier.
+     */
+    POSITION_MISMATCH(HttpStatus.CONFLICT),
+    /**
      * The ledger's consensus engine has no read barrier.
      *
      * <p>Retry: no.

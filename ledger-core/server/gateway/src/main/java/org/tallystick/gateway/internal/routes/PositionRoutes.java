@@ -61,7 +61,7 @@ public final class PositionRoutes {
                 .find("after")
                 .map(ledger::awaitPosition)
                 .orElseGet(() -> CompletableFuture.completedFuture(null));
-        return reporting(reached, HistoryMismatchException.class, ProblemType.LOST_HISTORY);
+        return reporting(reached, HistoryMismatchException.class, ProblemType.POSITION_MISMATCH);
     }
 
     private static <T> CompletableFuture<T> reporting(

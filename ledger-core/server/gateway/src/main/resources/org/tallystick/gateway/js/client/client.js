@@ -437,6 +437,33 @@ export class Client {
   }
 
   /**
+   * Waits until this client's queries include every block that was final on any node when it was called.
+   * @returns {Promise<void>}
+   * @throws {LedgerError} BUSY without a quorum of validators; NO_READ_BARRIER unless the engine has one, as `bft` does
+   */
+  async readBarrier() {
+    this.#connection.sawBlock((await this.#connection.json('/v1/read-barrier', {})).height);
+  }
+
+  /**
+   * Returns an opaque token that covers this client's calls, for another client's `awaitPosition`.
+   * @returns {Promise<string>}
+   */
+  async positionToken() {
+    return (await this.get('/v1/position')).token;
+  }
+
+  /**
+   * Waits until this client's queries are at least as recent as another client's position token.
+   * @param {string} token
+   * @returns {Promise<void>}
+   * @throws {LedgerError} BUSY if the node lacks its block after 10 seconds; MALFORMED; POSITION_MISMATCH
+   */
+  async awaitPosition(token) {
+    this.#connection.sawBlock((await this.get('/v1/position', { after: String(token) })).height);
+  }
+
+  /**
    * Lists the rows of a table, or the events of one kind.
    * @param {string} contract
    * @param {string} name of the table or event
