@@ -12,9 +12,15 @@ import java.util.regex.Pattern;
 final class DocComments {
     private static final Pattern START_OF_LINE = Pattern.compile("(?m)^ */\\*\\*");
     private static final Pattern LINE_COMMENT = Pattern.compile("(?m)^ *//.*$");
+    private static final Pattern STYLE_COMMENT = Pattern.compile("(?m)^/\\*[^*\n]*\\*/$");
     private static final String END = "*/";
 
     private DocComments() {}
+
+    /** Removes the comments of a style sheet that occupy exactly one line, and preserves its line breaks. */
+    static String removedFromSheet(String sheet) {
+        return STYLE_COMMENT.matcher(sheet).replaceAll("");
+    }
 
     /** Removes comments that occupy entire lines. Preserves line breaks, so line numbers in errors stay correct. */
     static String removedFrom(String module) {

@@ -251,11 +251,12 @@ public final class StaticFiles {
             return Bytes.utf8(DocComments.removedFrom(textOf(file)));
         } else if (file.endsWith(".css")) {
             String folder = file.substring(0, file.lastIndexOf('/') + 1);
-            return Bytes.utf8(StyleImports.resolvedIn(
+            String sheet = StyleImports.resolvedIn(
                     textOf(file),
                     path -> Optional.of(folder + path)
                             .filter(sources::containsKey)
-                            .map(this::textOf)));
+                            .map(this::textOf));
+            return Bytes.utf8(PATHS.contains(file) ? DocComments.removedFromSheet(sheet) : sheet);
         }
         return Bytes.wrap(read(file));
     }

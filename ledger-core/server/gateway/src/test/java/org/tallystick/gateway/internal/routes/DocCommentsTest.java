@@ -22,6 +22,13 @@ class DocCommentsTest {
     }
 
     @Test
+    void aStyleSheetLosesOnlyCommentsThatFillALine() {
+        String rule = "/* One. */ a { color: red; } /* Two. */\n";
+
+        assertThat(DocComments.removedFromSheet("/* Links */\n" + rule)).isEqualTo("\n" + rule);
+    }
+
+    @Test
     void codeBetweenACastAndTheNextCommentStays() {
         String cast = "  /** @type {Page} */ (found).draw();\n";
 
