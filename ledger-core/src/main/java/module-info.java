@@ -118,6 +118,7 @@ module org.tallystick.core {
             org.tallystick.anchor,
             org.tallystick.attachments,
             org.tallystick.client,
+            org.tallystick.gateway,
             org.tallystick.testkit;
     exports org.tallystick.internal.node to
             org.tallystick.node,

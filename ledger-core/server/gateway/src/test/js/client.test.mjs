@@ -167,6 +167,17 @@ test('a rejection is certain at the first attempt, and indeterminate after it', 
   assert.equal((await client.submit(transaction)).id, transaction.id);
 });
 
+test('a refusal by a node that lacks old blocks is a rejection only for a new transaction', async (context) => {
+  const refusal = () =>
+    Response.json(
+      { reason: 'OUTCOME_UNKNOWN', values: { refusal: 'SEQUENCE_USED' } },
+      { status: 409, headers: { 'content-type': 'application/problem+json' } },
+    );
+  const { client } = await clientWith(context, refusal(), new Response('', { status: 502 }), refusal());
+  await assert.rejects(client.call('token', 'Issue', ISSUE), { outcome: 'rejected', reason: 'SEQUENCE_USED' });
+  await assert.rejects(client.call('token', 'Issue', ISSUE), { outcome: 'indeterminate' });
+});
+
 test('a call that expires while the gateway is busy says why it had to wait', async (context) => {
   const { client } = await clientWith(context, problem(503, 'BUSY'), problem(503, 'BUSY'), problem(422, 'EXPIRED'));
   const { reason, message, cause } = await client.call('token', 'Issue', ISSUE).catch((error) => error);

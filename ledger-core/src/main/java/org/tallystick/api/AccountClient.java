@@ -47,8 +47,8 @@ public interface AccountClient {
     /**
      * Returns a client whose transactions expire after the given time; 60 seconds by default.
      *
-     * @param validity counted from each call, by the host's clock or the last block's time, whichever is later; limited to 7/8
-     *     of what the ledger's parameters allow
+     * @param validity counted from each call, by the host's clock or the last block's time, whichever is later
+     * @throws IllegalArgumentException if it exceeds both the default and 7/8 of the ledger's {@code max_transaction_lifetime_ms}
      */
     AccountClient withValidity(Duration validity);
 

@@ -5,9 +5,9 @@ import org.tallystick.model.LedgerException;
 /**
  * A write is not known to be final. {@link #result()} says whether it was rejected, dropped or is indeterminate.
  *
- * <p>Retry: the same signed transaction, if the result is indeterminate or the rejection is transient.
+ * <p>Retry: if the rejection is transient; with the same idempotency key, if the result is indeterminate.
  *
- * <p>Remedy: Inspect the result. Do not sign the call again while its outcome is unknown.
+ * <p>Remedy: Inspect the result. Without an idempotency key, do not repeat a call whose outcome is unknown.
  */
 public final class SubmitException extends LedgerException {
     private static final long serialVersionUID = 1L;

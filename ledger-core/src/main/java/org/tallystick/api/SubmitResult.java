@@ -1,31 +1,52 @@
 package org.tallystick.api;
 
+import java.util.Optional;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Receipt;
 
 /** The result of submitting a transaction. */
 public sealed interface SubmitResult {
-    /** The transaction is in a final block persisted on this node. It may have reverted: see {@link #resultOrThrow()}. */
+    /**
+     * The transaction is in a final block. An embedded node has persisted that block, and a remote client has verified the
+     * receipt. It may have reverted: see {@link #resultOrThrow()}.
+     */
     record Final(Receipt receipt) implements SubmitResult {}
 
     /**
-     * This node rejected the transaction and did not forward it. If it was accepted earlier, here or elsewhere, it may
-     * still become final until its valid-until time.
+     * This submission will never make the transaction run: it was not sent, or a trusted node rejected it and did not forward
+     * it. If the application has submitted the same signed transaction before, that submission may still take effect.
      */
-    record Rejected(Rejection rejection) implements SubmitResult {}
+    record Rejected(Rejection rejection) implements SubmitResult {
+        @Override
+        public Optional<Rejection> refusal() {
+            return Optional.of(rejection);
+        }
+    }
 
     /** The transaction was accepted but will never become final: it expired, or another one used its sequence number. */
     record Dropped(Hash transactionId, String reason) implements SubmitResult {}
 
     /**
-     * The outcome is unknown: the transaction may or may not become final. Check {@link LedgerChain#status}, or resubmit the
-     * same transaction.
+     * The outcome is unknown: the transaction may or may not be final, or become so. Repeat the call only with its
+     * {@linkplain AccountClient#withIdempotencyKey idempotency key}, or check {@link LedgerChain#status}.
      *
      * @param transactionId the transaction id
      * @param reason why the outcome is unknown
+     * @param refusal present if the transaction was refused, but that does not decide its outcome: an untrusted gateway can
+     *     still submit it, or the node lacks the blocks in which it may have run
      */
-    record Indeterminate(Hash transactionId, String reason) implements SubmitResult {}
+    record Indeterminate(Hash transactionId, String reason, Optional<Rejection> refusal) implements SubmitResult {
+        /** Creates a result without a refusal. */
+        public Indeterminate(Hash transactionId, String reason) {
+            this(transactionId, reason, Optional.empty());
+        }
+    }
+
+    /** Returns why a node or gateway has refused the transaction, whether the result is {@link Rejected} or {@link Indeterminate}. */
+    default Optional<Rejection> refusal() {
+        return Optional.empty();
+    }
 
     /**
      * Returns the contract's encoded return value.

@@ -3,6 +3,7 @@ package org.tallystick.client;
 import java.net.ConnectException;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpHeaders;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,7 @@ final class AttemptFailure extends Exception {
     static final String UNKNOWN_READER = "UNKNOWN_READER";
 
     static final String BEHIND = "BEHIND";
+    static final String OUT_OF_SYNC = "OUT_OF_SYNC";
 
     private static final long serialVersionUID = 1L;
 
@@ -80,7 +82,9 @@ final class AttemptFailure extends Exception {
             return failure;
         } else if (cause instanceof SSLHandshakeException) {
             String detail = cause + "; if its certificate is not trusted, see RemoteLedger.Builder.tls";
-            return new AttemptFailure(Kind.UNAVAILABLE, "UNREACHABLE", detail, 0, false, Duration.ZERO);
+            // With TLS 1.3, a server can also end the handshake after it has read the request.
+            boolean isUnsent = cause.getCause() instanceof CertificateException;
+            return new AttemptFailure(Kind.UNAVAILABLE, "UNREACHABLE", detail, 0, !isUnsent, Duration.ZERO);
         }
         boolean isUnconnected = cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException;
         return new AttemptFailure(
@@ -100,14 +104,15 @@ final class AttemptFailure extends Exception {
         String detail = textOf(problem, "detail").orElse("the response does not come from a gateway");
         boolean isGatewayFault = status >= 500 && !reason.equals(QueryFailedException.CODE); // else the contract's
         boolean isRetryable = isGatewayFault || RETRYABLE_STATUSES.contains(status) || reason.equals(UNKNOWN_READER);
-        boolean isUnprocessed = (status >= 400 && status < 500 && status != 408) || reason.equals(BEHIND);
+        boolean isStale = reason.equals(BEHIND) || reason.equals(OUT_OF_SYNC);
+        boolean isUnprocessed = (status >= 400 && status < 500 && status != 408) || isStale;
         return new AttemptFailure(
                 isRetryable ? Kind.UNAVAILABLE : Kind.REFUSED,
                 reason,
                 detail + remedyFor(reason),
                 status,
                 !isUnprocessed,
-                retryAfterIn(reply.headers()));
+                isStale ? Duration.ZERO : retryAfterIn(reply.headers())); // the address may have other nodes
     }
 
     private static String reasonOfProxy(int status) {
@@ -127,6 +132,7 @@ final class AttemptFailure extends Exception {
     private static String remedyFor(String reason) {
         return switch (reason) {
             case "NO_STATEMENT" -> "; see RemoteLedger.Builder.signIn";
+            case OUT_OF_SYNC -> " See RemoteLedger.Builder.allowStaleReads";
             case "BAD_SIGNATURE" -> "; check the chain id and the address";
             default -> "";
         };

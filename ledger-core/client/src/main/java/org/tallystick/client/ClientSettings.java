@@ -4,7 +4,9 @@ import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.crypto.Signer;
@@ -24,6 +26,8 @@ record ClientSettings(
         List<Hash> recoveries,
         List<ConsensusEngine> engines,
         boolean trustsGateways,
+        boolean allowsStaleReads,
+        Function<URI, Map<String, String>> headers,
         int lanes,
         Duration timeout,
         Clock clock) {

@@ -25,8 +25,8 @@ record GatewayCall<T>(
         Predicate<T> isConclusive,
         Consumer<AttemptFailure> onFailure) {
 
-    /** Enough for the largest receipt. */
-    static final int SMALL_RESPONSE_BYTES = 1 << 20;
+    /** Enough for the largest receipt, with its proof. */
+    static final int SMALL_RESPONSE_BYTES = 4 << 20;
 
     /** A request body. */
     record Payload(String mediaType, Bytes bytes) {

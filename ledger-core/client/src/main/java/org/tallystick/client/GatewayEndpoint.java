@@ -5,19 +5,23 @@ import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import org.tallystick.internal.remote.TokenMessage;
 import org.tallystick.internal.remote.WebOrigins;
+import org.tallystick.internal.remote.WireCodec;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.support.Backoff;
 
 /** One gateway: its address, the access token for it, and how long the client backs off from it. Thread-safe. */
 final class GatewayEndpoint {
-    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
+    static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
     private static final Duration TOKEN_LIFETIME = Duration.ofMinutes(5);
     private static final Duration TOKEN_MARGIN = Duration.ofMinutes(2);
     private static final String INSTANCE_HEADER = "ledger-instance";
+    private static final Set<String> RESERVED_HEADERS = Set.of("content-type", "transfer-encoding", "accept-encoding");
 
     private final URI address;
     private final ClientSettings settings;
@@ -47,13 +51,33 @@ final class GatewayEndpoint {
         String base = address.toString();
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(URI.create(base + (base.endsWith("/") ? "v1/" : "/v1/") + path));
+        settings.headers().apply(address).forEach((name, value) -> addCustomHeader(request, name, value));
         settings.reader().ifPresent(reader -> request.header("authorization", authorizationOf(reader)));
         return request;
     }
 
+    /** The message omits the value, which is often a secret. */
+    private void addCustomHeader(HttpRequest.Builder request, String name, String value) {
+        String key = name.toLowerCase(Locale.ROOT);
+        if (key.equals("authorization") && settings.reader().isPresent()) {
+            throw new IllegalArgumentException(
+                    "the header " + name + " has the access token of signIn; give the API gateway another header");
+        } else if (key.startsWith("ledger-") || RESERVED_HEADERS.contains(key)) {
+            throw new IllegalArgumentException("the header " + name + " is set by the client itself");
+        }
+        try {
+            request.header(name, value);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("the header " + name + " is reserved, or has an invalid name or value");
+        }
+    }
+
     /** Builds a request that requires a block: a POST if it has content, and otherwise a GET. May block likewise. */
-    HttpRequest request(String path, long minHeight, Optional<GatewayCall.Payload> content) {
+    HttpRequest request(String path, long minHeight, boolean requiresSync, Optional<GatewayCall.Payload> content) {
         HttpRequest.Builder request = request(path).header("ledger-min-height", Long.toString(minHeight));
+        if (requiresSync) {
+            request.header(WireCodec.REQUIRE_SYNC_HEADER, "true");
+        }
         content.ifPresent(payload -> request.header("content-type", payload.mediaType())
                 .POST(HttpRequest.BodyPublishers.ofByteArray(payload.bytes().toArray())));
         return request.build();
@@ -93,7 +117,7 @@ final class GatewayEndpoint {
         return false;
     }
 
-    /** Returns how long the client must still leave this gateway alone. */
+    /** Returns how long the client still prefers other gateways. */
     synchronized long backoffNanos() {
         return Math.max(0, availableAtNanos - runtime.nanoTime());
     }

@@ -24,7 +24,7 @@ public final class GatewayException extends LedgerException {
 
     /**
      * Returns the code of the last failure: a gateway's own, such as {@code MissingRole} or {@code BEHIND}, or one of
-     * {@code UNREACHABLE}, {@code TIMEOUT}, {@code WRONG_CHAIN} and {@code INVALID_RESPONSE}.
+     * {@code UNREACHABLE}, {@code TIMEOUT}, {@code WRONG_CHAIN}, {@code INVALID_RESPONSE} and {@code UNVERIFIABLE}.
      */
     public String reason() {
         return reason;

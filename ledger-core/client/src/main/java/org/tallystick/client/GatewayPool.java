@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import org.tallystick.client.GatewayCall.ResponseContext;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.remote.WireCodec;
@@ -23,11 +25,23 @@ import org.tallystick.support.ThrottledLogger;
 
 /**
  * Sends requests to the current gateway, and fails over to the others. Every request requires the blocks that the client has
- * seen (see {@link ReportedHeights}), so no response is older than an earlier one. Thread-safe and non-blocking.
+ * seen (see {@link ReportedHeights}), so no response is older than an earlier one, and a node that is in sync.
+ *
+ * <p>A request waits only because of its own failures. Those of other requests only make it prefer another gateway: they may
+ * concern one quota, or one of several nodes behind an address. Thread-safe and non-blocking.
  */
 final class GatewayPool {
     private static final ThrottledLogger LOG = ThrottledLogger.of(GatewayPool.class);
     private static final Backoff CATCH_UP_BACKOFF = new Backoff(Duration.ofMillis(50), Duration.ofMillis(500));
+
+    /** How often a request is repeated at an address without a pause, to reach another node behind a load balancer. */
+    private static final int IMMEDIATE_RETRIES = 2;
+
+    /** What a request does if no gateway is in sync. */
+    enum IfStale {
+        FAIL,
+        PROCEED
+    }
 
     private final ClientSettings settings;
     private final NodeRuntime runtime;
@@ -62,8 +76,40 @@ final class GatewayPool {
      * Runs a request until a gateway serves it. Fails with {@link GatewayException} once all have refused it. No attempt
      * starts after the timeout, which includes the wait for the limiter.
      */
-    <T> CompletableFuture<T> execute(GatewayCall<T> call, RequestLimiter limiter) {
-        return start(new Attempts<>(call, /* mayShare= */ false), limiter);
+    <T> CompletableFuture<T> execute(GatewayCall<T> call, IfStale ifStale, RequestLimiter limiter) {
+        return start(new Attempts<>(call, ifStale, /* mayShare= */ false), limiter);
+    }
+
+    /** Sends a request once to every gateway, whatever its height, and returns the valid responses. */
+    <T> CompletableFuture<List<T>> askAll(GatewayCall<T> call) {
+        CompletableFuture<List<T>> all = CompletableFuture.completedFuture(List.of());
+        for (GatewayEndpoint gateway : endpoints) {
+            all = all.thenCombine(
+                    askOnce(gateway, call, /* maySignInAgain= */ true),
+                    (earlier, value) ->
+                            Stream.concat(earlier.stream(), value.stream()).toList());
+        }
+        return all;
+    }
+
+    private <T> CompletableFuture<Optional<T>> askOnce(
+            GatewayEndpoint gateway, GatewayCall<T> call, boolean maySignInAgain) {
+        Optional<String> instance = gateway.instance();
+        return CompletableFuture.supplyAsync(
+                        () -> gateway.request(call.path(), 0, /* requiresSync= */ false, call.content()), executor)
+                .thenCompose(request -> transport.send(request, call.maxBytes(), settings.attemptTimeout()))
+                .thenCompose(reply -> gateway.needsNewToken(reply, instance) && maySignInAgain
+                        ? askOnce(gateway, call, /* maySignInAgain= */ false)
+                        : CompletableFuture.completedFuture(valueIn(gateway, call, reply)))
+                .exceptionally(unreachable -> Optional.empty());
+    }
+
+    private <T> Optional<T> valueIn(GatewayEndpoint gateway, GatewayCall<T> call, HttpTransport.Reply reply) {
+        try {
+            return Optional.of(decode(gateway, call, reply, 0).value());
+        } catch (AttemptFailure unusable) {
+            return Optional.empty();
+        }
     }
 
     /**
@@ -71,7 +117,7 @@ final class GatewayPool {
      * do not, so that a proxy which buffers responses cannot hold them back behind a stuck transaction again.
      */
     <T> CompletableFuture<T> submit(GatewayCall<T> call, RequestLimiter limiter) {
-        return start(new Attempts<>(call, /* mayShare= */ true), limiter);
+        return start(new Attempts<>(call, IfStale.PROCEED, /* mayShare= */ true), limiter);
     }
 
     private static <T> CompletableFuture<T> start(Attempts<T> attempts, RequestLimiter limiter) {
@@ -127,6 +173,35 @@ final class GatewayPool {
         }
     }
 
+    private <T> DecodedResponse<T> decode(
+            GatewayEndpoint gateway, GatewayCall<T> call, HttpTransport.Reply reply, long required)
+            throws AttemptFailure {
+        if (reply.status() != 200) {
+            throw AttemptFailure.of(reply);
+        }
+        List<ResponseContext> checked = new ArrayList<>(1);
+        try {
+            T value = call.decoder().decode(reply.body(), envelope -> {
+                check(envelope, required);
+                checked.add(new ResponseContext(gateway, required, envelope));
+                return checked.get(0);
+            });
+            return new DecodedResponse<>(value, checked.stream().findFirst());
+        } catch (MalformedException | RuntimeException | StackOverflowError e) {
+            throw AttemptFailure.invalid("the response cannot be read: " + e.getMessage());
+        }
+    }
+
+    private void check(WireCodec.Envelope envelope, long required) throws AttemptFailure {
+        if (!envelope.chainId().equals(settings.chainId())) {
+            throw AttemptFailure.wrongChain(envelope.chainId(), settings.chainId());
+        } else if (envelope.head().height() < required) {
+            throw AttemptFailure.unfinished(
+                    AttemptFailure.BEHIND,
+                    "it is at block " + envelope.head().height() + ", and the client has seen " + required);
+        }
+    }
+
     /**
      * A decoded response.
      *
@@ -137,6 +212,9 @@ final class GatewayPool {
     /** @param instance the gateway's instance id when the attempt started */
     private record Attempt(GatewayEndpoint gateway, long minHeight, Optional<String> instance, long startedAtNanos) {}
 
+    /** How often a gateway has failed one request, and when that request may be sent to it again. */
+    private record Pause(int failures, long untilNanos) {}
+
     /** The attempts at one request. One runs at a time. */
     private final class Attempts<T> {
         private final CompletableFuture<T> result = new CompletableFuture<>();
@@ -145,6 +223,7 @@ final class GatewayPool {
         private final long deadlineNanos =
                 runtime.nanoTime() + settings.timeout().toNanos();
         private final Map<GatewayEndpoint, AttemptFailure> failures = new LinkedHashMap<>();
+        private final Map<GatewayEndpoint, Pause> pausesByGateway = new HashMap<>();
         private final Set<GatewayEndpoint> excluded = new HashSet<>();
         private final Set<GatewayEndpoint> signedInAgain = new HashSet<>();
 
@@ -152,21 +231,23 @@ final class GatewayPool {
         private Optional<DecodedResponse<T>> fallback = Optional.empty();
 
         private int pauses;
+        private final IfStale ifStale;
+        private boolean requiresSync = true;
         private boolean mayShare;
 
-        Attempts(GatewayCall<T> call, boolean mayShare) {
+        Attempts(GatewayCall<T> call, IfStale ifStale, boolean mayShare) {
             this.call = call;
+            this.ifStale = ifStale;
             this.mayShare = mayShare;
         }
 
         void next() {
             try {
-                Optional<GatewayEndpoint> best = inOrder().stream()
-                        .filter(gateway -> !excluded.contains(gateway))
-                        .min(Comparator.comparingLong(GatewayEndpoint::backoffNanos));
-                long wait = best.map(GatewayEndpoint::backoffNanos).orElse(0L);
+                Map<GatewayEndpoint, Long> waits = waitsInNanos();
+                Optional<GatewayEndpoint> best = waits.keySet().stream().min(Comparator.comparingLong(waits::get));
+                long wait = best.map(waits::get).orElse(0L);
                 long left = deadlineNanos - runtime.nanoTime();
-                if (fallback.isPresent() && (best.isEmpty() || wait > 0 || left <= 0)) {
+                if (fallback.isPresent() && (best.isEmpty() || best.get().backoffNanos() > 0 || left <= 0)) {
                     complete(fallback.get());
                 } else if (best.isEmpty()) {
                     result.completeExceptionally(
@@ -175,6 +256,8 @@ final class GatewayPool {
                     String what = "no gateway has served the request within "
                             + settings.timeout().toMillis() + " ms";
                     result.completeExceptionally(AttemptFailure.summarize(what, failures, true));
+                } else if (wait > 0 && acceptStaleGateways()) {
+                    next();
                 } else if (wait > 0) {
                     schedule(Duration.ofNanos(Math.min(wait, left)), this::next);
                 } else {
@@ -185,6 +268,32 @@ final class GatewayPool {
             }
         }
 
+        /** Returns the gateways that may be asked, in order. The one with the shortest backoff is not delayed by it. */
+        private Map<GatewayEndpoint, Long> waitsInNanos() {
+            Map<GatewayEndpoint, Long> waits = new LinkedHashMap<>();
+            inOrder().stream()
+                    .filter(gateway -> !excluded.contains(gateway))
+                    .forEach(gateway -> waits.put(gateway, gateway.backoffNanos()));
+            long shortest = waits.values().stream().min(Long::compare).orElse(0L);
+            long now = runtime.nanoTime();
+            waits.replaceAll((gateway, backoff) -> {
+                Pause pause = pausesByGateway.get(gateway);
+                return Math.max(backoff - shortest, pause == null ? 0 : pause.untilNanos() - now);
+            });
+            return waits;
+        }
+
+        /** Drops the requirement of a node in sync, if the request allows that. Returns whether a gateway has become usable. */
+        private boolean acceptStaleGateways() {
+            boolean isDropped = requiresSync
+                    && ifStale == IfStale.PROCEED
+                    && pausesByGateway
+                            .keySet()
+                            .removeIf(gateway -> failures.get(gateway).reason().equals(AttemptFailure.OUT_OF_SYNC));
+            requiresSync &= !isDropped;
+            return isDropped;
+        }
+
         private void send(GatewayEndpoint gateway) {
             Attempt attempt =
                     new Attempt(gateway, heights.requiredOf(gateway, reports), gateway.instance(), runtime.nanoTime());
@@ -192,7 +301,7 @@ final class GatewayPool {
                 mayShare = false;
                 share(attempt);
             } else {
-                HttpRequest request = gateway.request(call.path(), attempt.minHeight(), call.content());
+                HttpRequest request = gateway.request(call.path(), attempt.minHeight(), requiresSync, call.content());
                 transport
                         .send(request, call.maxBytes(), settings.attemptTimeout())
                         .whenComplete((reply, thrown) -> onReply(attempt, reply, thrown));
@@ -204,11 +313,19 @@ final class GatewayPool {
             shared.whenComplete((reply, thrown) -> {
                 if (thrown == null && reply.isEmpty()) {
                     next();
+                } else if (thrown == null && isUnprocessed(reply.get())) {
+                    call.onFailure().accept(AttemptFailure.of(reply.get()));
+                    next();
                 } else {
                     onReply(attempt, thrown == null ? reply.get() : null, thrown);
                 }
             });
-            batcher.offer(attempt.gateway(), call.content().orElseThrow().bytes(), attempt.minHeight(), shared);
+            batcher.offer(attempt.gateway(), call, attempt.minHeight(), shared);
+        }
+
+        /** A refusal may be due to sharing, as with a proxy's size limit, or an urgent call of a rate-limited client. */
+        private static boolean isUnprocessed(HttpTransport.Reply reply) {
+            return reply.status() != 200 && !AttemptFailure.of(reply).mayHaveArrived();
         }
 
         private void onReply(Attempt attempt, HttpTransport.Reply reply, Throwable thrown) {
@@ -216,8 +333,10 @@ final class GatewayPool {
             try {
                 if (thrown != null) {
                     throw AttemptFailure.of(thrown);
-                } else if (!(gateway.needsNewToken(reply, attempt.instance()) && signedInAgain.add(gateway))) {
-                    onResult(gateway, decode(gateway, reply, attempt.minHeight()));
+                } else if (gateway.needsNewToken(reply, attempt.instance()) && signedInAgain.add(gateway)) {
+                    call.onFailure().accept(AttemptFailure.of(reply));
+                } else {
+                    onResult(gateway, decode(gateway, call, reply, attempt.minHeight()));
                 }
             } catch (AttemptFailure failure) {
                 if (thrown == null && isCatchingUp(gateway, reply, attempt.startedAtNanos(), attempt.minHeight())) {
@@ -240,34 +359,6 @@ final class GatewayPool {
                     .filter(height -> height < required)
                     .map(height -> heights.onBehind(gateway, height, startedAtNanos, reports))
                     .orElse(false);
-        }
-
-        private DecodedResponse<T> decode(GatewayEndpoint gateway, HttpTransport.Reply reply, long required)
-                throws AttemptFailure {
-            if (reply.status() != 200) {
-                throw AttemptFailure.of(reply);
-            }
-            List<ResponseContext> checked = new ArrayList<>(1);
-            try {
-                T value = call.decoder().decode(reply.body(), envelope -> {
-                    check(envelope, required);
-                    checked.add(new ResponseContext(gateway, required, envelope));
-                    return checked.get(0);
-                });
-                return new DecodedResponse<>(value, checked.stream().findFirst());
-            } catch (MalformedException | RuntimeException | StackOverflowError e) {
-                throw AttemptFailure.invalid("the response cannot be read: " + e.getMessage());
-            }
-        }
-
-        private void check(WireCodec.Envelope envelope, long required) throws AttemptFailure {
-            if (!envelope.chainId().equals(settings.chainId())) {
-                throw AttemptFailure.wrongChain(envelope.chainId(), settings.chainId());
-            } else if (envelope.head().height() < required) {
-                throw AttemptFailure.unfinished(
-                        AttemptFailure.BEHIND,
-                        "it is at block " + envelope.head().height() + ", and the client has seen " + required);
-            }
         }
 
         private void onResult(GatewayEndpoint gateway, DecodedResponse<T> response) {
@@ -296,7 +387,19 @@ final class GatewayPool {
             failures.put(gateway, failure);
             if (failure.kind() != AttemptFailure.Kind.UNAVAILABLE || fallback.isPresent()) {
                 excluded.add(gateway);
+            } else {
+                pause(gateway, failure.retryAfter());
             }
+        }
+
+        private void pause(GatewayEndpoint gateway, Duration retryAfter) {
+            Pause last = pausesByGateway.get(gateway);
+            int count = last == null ? 1 : last.failures() + 1;
+            Duration backoff = count <= IMMEDIATE_RETRIES
+                    ? Duration.ZERO
+                    : GatewayEndpoint.BACKOFF.jitteredDelay(count - IMMEDIATE_RETRIES, runtime.random());
+            long delay = Math.max(backoff.toNanos(), retryAfter.toNanos());
+            pausesByGateway.put(gateway, new Pause(count, runtime.nanoTime() + delay));
         }
     }
 }

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.client.GatewayCall.ResponseContext;
+import org.tallystick.client.GatewayPool.IfStale;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
@@ -70,7 +71,7 @@ final class GatewaySession implements AutoCloseable {
 
     /** Fetches the ledger's description. Must have completed before any other use. */
     CompletableFuture<Void> describe() {
-        return pool.execute(GatewayCall.get("ledger", this::readDescription).large(), reads)
+        return pool.execute(GatewayCall.get("ledger", this::readDescription).large(), IfStale.PROCEED, reads)
                 .thenAccept(fetched -> {
                     descriptions.put(fetched.gateway(), fetched);
                     description = fetched;
@@ -100,12 +101,17 @@ final class GatewaySession implements AutoCloseable {
 
     /** Runs a request that does not wait for a block. The future is internal: see {@link #forApplication}. */
     <T> CompletableFuture<T> read(GatewayCall<T> call) {
-        return pool.execute(call, reads).thenCompose(this::afterRefresh);
+        return read(call, settings.allowsStaleReads() ? IfStale.PROCEED : IfStale.FAIL);
+    }
+
+    /** Like the other {@code read}. What never changes, or only prepares a write, may come from a node that is out of sync. */
+    <T> CompletableFuture<T> read(GatewayCall<T> call, IfStale ifStale) {
+        return pool.execute(call, ifStale, reads).thenCompose(this::afterRefresh);
     }
 
     /** Like {@link #read}, for a request that waits for other nodes. */
     <T> CompletableFuture<T> write(GatewayCall<T> call) {
-        return pool.execute(call, submissions).thenCompose(this::afterRefresh);
+        return pool.execute(call, IfStale.PROCEED, submissions).thenCompose(this::afterRefresh);
     }
 
     /** Like {@link #write}, for the first submission of a transaction, which may share a request with others. */

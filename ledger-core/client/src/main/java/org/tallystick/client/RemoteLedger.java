@@ -8,12 +8,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.tallystick.api.AccountClient;
@@ -74,9 +76,9 @@ import org.tallystick.support.internal.Throwables;
  * }
  * }</pre>
  *
- * <p>Keys stay in this process. No failure and no lie of a gateway makes the client execute a call twice. It does trust a gateway
- * for query results, receipts and events, unless they come from {@link #proveAndVerify}. A request fails with
- * {@link GatewayException} if no gateway serves it.
+ * <p>Keys stay in this process. The outcome of a write and the result of {@link #proveAndVerify} are verified, so they hold even if
+ * a gateway lies. Other reads and subscriptions assume an honest gateway. They never go back in time, and never come from a node
+ * that knows it is cut off or behind. A request fails with {@link GatewayException} if no gateway serves it.
  *
  * <p>Thread-safe. Share one client in an application; it has a few threads, and connections to the gateways.
  */
@@ -132,7 +134,8 @@ public final class RemoteLedger implements LedgerClient {
      * {@inheritDoc}
      *
      * <p>Once a node may have the transaction, the client resends it until it has a receipt, a proof that another transaction has
-     * its sequence number, or has expired. If no gateway can be reached at all, it is rejected as {@code NOT_RUNNING}.
+     * its sequence number, or has expired. If no gateway can be reached at all, it is rejected as {@code NOT_RUNNING}. The refusal
+     * of an untrusted gateway is indeterminate, with its {@linkplain SubmitResult#refusal reason}.
      */
     @Override
     public CompletableFuture<SubmitResult> submitForOutcome(SignedTransaction transaction) {
@@ -368,6 +371,8 @@ public final class RemoteLedger implements LedgerClient {
         private Optional<SSLContext> tls = Optional.empty();
         private Optional<Checkpoint> checkpoint = Optional.empty();
         private boolean trustsGateways;
+        private boolean allowsStaleReads;
+        private Function<URI, Map<String, String>> headers = gateway -> Map.of();
         private int lanes = 128;
         private Duration timeout = Duration.ofSeconds(30);
         private Clock clock = SystemRuntime.CLOCK;
@@ -455,12 +460,42 @@ public final class RemoteLedger implements LedgerClient {
         }
 
         /**
-         * Signs a call again when a gateway reports a sequence conflict or a higher price, without verifying a proof. A dishonest
-         * gateway can then have a call executed twice. Meant for your own gateways, on a ledger without proofs such as one with
-         * proof of work.
+         * Believes what a gateway says about a write, without a proof. A refusal is then a rejection instead of an indeterminate
+         * result. A dishonest gateway can forge an outcome, or have a call executed twice. Meant for your own gateways, and
+         * required for writes to a ledger without proofs, such as one with proof of work.
          */
         public Builder trustGateways() {
             trustsGateways = true;
+            return this;
+        }
+
+        /**
+         * Reads from a node that knows it is cut off or behind, if no gateway is in sync. By default such a read fails after the
+         * timeout. Reads stay monotonic, and still include this client's writes.
+         */
+        public Builder allowStaleReads() {
+            allowsStaleReads = true;
+            return this;
+        }
+
+        /**
+         * Adds HTTP headers to every request to every gateway, such as the key for an API gateway. Replaces earlier headers.
+         * {@link #connect} fails for an invalid header, and for one that the client sets itself: {@code Ledger-*}, those that
+         * describe the connection or the body, and {@code Authorization} together with {@link #signIn}.
+         */
+        public Builder headers(Map<String, String> values) {
+            Map<String, String> copy = Map.copyOf(values);
+            return headers(gateway -> copy);
+        }
+
+        /**
+         * Like {@link #headers(Map)}, for headers that change, or that only one gateway may see.
+         *
+         * @param provider is given a gateway's address before each attempt at a request. It must be thread-safe, and may block
+         *     briefly. Its exception fails the request
+         */
+        public Builder headers(Function<URI, Map<String, String>> provider) {
+            headers = Objects.requireNonNull(provider, "provider");
             return this;
         }
 
@@ -503,6 +538,7 @@ public final class RemoteLedger implements LedgerClient {
          *
          * @throws GatewayException if no gateway serves this ledger to this client
          * @throws IllegalStateException if no gateway was added
+         * @throws IllegalArgumentException if a custom header is not allowed
          */
         public RemoteLedger connect() {
             if (gateways.isEmpty()) {
@@ -518,6 +554,8 @@ public final class RemoteLedger implements LedgerClient {
                     List.copyOf(recoveries),
                     List.copyOf(engines),
                     trustsGateways,
+                    allowsStaleReads,
+                    headers,
                     lanes,
                     timeout,
                     clock));
@@ -539,6 +577,9 @@ public final class RemoteLedger implements LedgerClient {
             } catch (ExecutionException e) {
                 if (e.getCause() instanceof GatewayException refusal) { // a copy has the caller's stack trace
                     throw new GatewayException(refusal.reason(), refusal.getMessage(), refusal.isRetryable());
+                }
+                if (e.getCause() instanceof IllegalArgumentException invalid) {
+                    throw new IllegalArgumentException(invalid.getMessage(), invalid);
                 }
                 throw new LedgerException("the client cannot connect: " + e.getCause(), e.getCause());
             }

@@ -15,6 +15,8 @@ import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;
+import org.tallystick.client.GatewayPool.IfStale;
+import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Attachment;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.query.AccountLanes;
@@ -29,7 +31,6 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
-import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.support.internal.Throwables;
@@ -107,8 +108,13 @@ final class RemoteSigningBackend implements SigningBackend {
     @Override
     public CompletableFuture<Long> nextSequence(AccountId account, int lane) {
         LaneId id = new LaneId(account, lane);
-        return session.forApplication(() ->
-                takeFromReceipt(id).map(CompletableFuture::completedFuture).orElseGet(() -> read(id)));
+        return session.forApplication(() -> proofs.requireVerifiable()
+                .exceptionally(failure -> {
+                    throw beforeSigning(failure);
+                })
+                .thenCompose(ready -> takeFromReceipt(id)
+                        .map(CompletableFuture::completedFuture)
+                        .orElseGet(() -> read(id))));
     }
 
     private synchronized Optional<Long> takeFromReceipt(LaneId id) {
@@ -131,10 +137,12 @@ final class RemoteSigningBackend implements SigningBackend {
         CompletableFuture<Long> sequence = new CompletableFuture<>();
         reads.put(id, sequence);
         String path = "lanes/" + id.account() + "/" + id.lane();
-        session.read(GatewayCall.get(
-                        path,
-                        (in, context) ->
-                                new KnownLane(context.gateway(), WireCodec.readLane(in), OptionalLong.empty())))
+        session.read(
+                        GatewayCall.get(
+                                path,
+                                (in, context) ->
+                                        new KnownLane(context.gateway(), WireCodec.readLane(in), OptionalLong.empty())),
+                        IfStale.PROCEED)
                 .whenComplete((lane, failure) -> {
                     synchronized (this) {
                         reads.remove(id);
@@ -156,8 +164,12 @@ final class RemoteSigningBackend implements SigningBackend {
         Throwable failure = Throwables.unwrap(thrown);
         return new CompletionException(
                 failure instanceof GatewayException outage && outage.isRetryable()
-                        ? new SubmitException(RemoteSubmission.unsent(Rejection.Reason.NOT_RUNNING, failure))
+                        ? new SubmitException(unsent(Rejection.Reason.NOT_RUNNING, failure.getMessage()))
                         : failure);
+    }
+
+    private static SubmitResult unsent(Rejection.Reason reason, String message) {
+        return new SubmitResult.Rejected(new Rejection(reason, message));
     }
 
     private synchronized void remember(LaneId id, KnownLane lane) {
@@ -176,8 +188,8 @@ final class RemoteSigningBackend implements SigningBackend {
     @Override
     public CompletableFuture<Optional<Fee.Quote>> quote(AccountId sender, ContractId contract, Bytes call) {
         Bytes body = WireCodec.encode(out -> WireCodec.write(new WireCodec.QuotedCall(sender, contract, call), out));
-        return session.forApplication(
-                        () -> session.read(GatewayCall.post("quotes", body, (in, context) -> WireCodec.readQuote(in))))
+        return session.forApplication(() -> session.read(
+                        GatewayCall.post("quotes", body, (in, context) -> WireCodec.readQuote(in)), IfStale.PROCEED))
                 .exceptionally(failure -> {
                     throw beforeSigning(failure);
                 });
@@ -190,13 +202,37 @@ final class RemoteSigningBackend implements SigningBackend {
 
     @Override
     public CompletableFuture<SubmitResult> submit(SignedTransaction transaction) {
+        int size = TransactionCodec.encode(transaction).size();
+        int maxSize = parameters().maxTransactionBytes();
+        if (size > maxSize) { // once it is sent, a refusal would be indeterminate
+            session.pool().failOverFrom(session.description().gateway()); // its limit may be false
+            String message = "the transaction has " + size + " bytes, and the ledger allows " + maxSize;
+            return lanes.watch(
+                    transaction.body(), CompletableFuture.completedFuture(unsent(Rejection.Reason.TOO_LARGE, message)));
+        }
         return submit(
                 transaction, Optional.of(() -> lanes.avoid(transaction.body().lane())));
     }
 
     /** Submits a transaction that the application has signed, so that no call depends on a conflict. */
     CompletableFuture<SubmitResult> submitSigned(SignedTransaction transaction) {
-        return submit(transaction, Optional.empty());
+        if (!transaction.body().chainId().equals(chainId())) {
+            return CompletableFuture.completedFuture(unsent(
+                    Rejection.Reason.WRONG_CHAIN,
+                    "it is for the ledger " + transaction.body().chainId() + ", not " + chainId()));
+        }
+        CompletableFuture<Void> verifiable = proofs.requireVerifiable();
+        return (verifiable.isDone() ? verifiable : session.forApplication(() -> verifiable))
+                .handle((ready, failure) -> failure == null
+                        ? submit(transaction, Optional.empty())
+                        : notSubmitted(beforeSigning(failure).getCause()))
+                .thenCompose(result -> result);
+    }
+
+    private static CompletableFuture<SubmitResult> notSubmitted(Throwable failure) {
+        return failure instanceof SubmitException outage
+                ? CompletableFuture.completedFuture(outage.result())
+                : CompletableFuture.failedFuture(failure);
     }
 
     private CompletableFuture<SubmitResult> submit(SignedTransaction transaction, Optional<Runnable> onConflict) {
@@ -249,13 +285,6 @@ final class RemoteSigningBackend implements SigningBackend {
     @Override
     public CompletableFuture<Boolean> isSuperseded(Transaction body, SubmitResult.Dropped dropped) {
         return CompletableFuture.completedFuture(true);
-    }
-
-    @Override
-    public CompletableFuture<Boolean> isAuthentic(Receipt receipt) {
-        return trustsRejections()
-                ? CompletableFuture.completedFuture(true)
-                : session.forApplication(() -> proofs.isProven(receipt)).exceptionally(failure -> false);
     }
 
     @Override

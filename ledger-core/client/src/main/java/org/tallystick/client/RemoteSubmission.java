@@ -1,6 +1,7 @@
 package org.tallystick.client;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.LedgerBusyException;
@@ -9,6 +10,7 @@ import org.tallystick.api.ProofResult;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;
+import org.tallystick.client.GatewayPool.IfStale;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
@@ -17,6 +19,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.proof.Claim;
+import org.tallystick.proof.LightClient;
 import org.tallystick.proof.Proof;
 import org.tallystick.support.Backoff;
 import org.tallystick.support.internal.Throwables;
@@ -24,9 +27,9 @@ import org.tallystick.support.internal.Throwables;
 /**
  * Submits one transaction until its outcome is known. It only ever resends the same bytes, which is always safe.
  *
- * <p>A gateway can forward a transaction and still report a rejection. So the result is {@link SubmitResult.Dropped}, which lets
- * a call be signed again, only with a verified proof that another transaction has used the sequence number. One step runs at a
- * time.
+ * <p>Unless the gateways are trusted, a receipt needs a proof. A gateway can also forward a transaction and still refuse it, so
+ * a refusal is indeterminate. The result is {@link SubmitResult.Dropped}, which lets a call be signed again, only with a proof
+ * that another transaction has used the sequence number. One step runs at a time.
  */
 final class RemoteSubmission {
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(2));
@@ -43,6 +46,9 @@ final class RemoteSubmission {
 
     /** Whether a node may have accepted the transaction. A later rejection then says nothing about its outcome. */
     private volatile boolean mayBePending;
+
+    /** Whether an untrusted gateway may have the signed bytes, and so can submit them at any time. */
+    private volatile boolean isDisclosed;
 
     private long searchFrom;
     private int pauses;
@@ -75,10 +81,20 @@ final class RemoteSubmission {
     }
 
     private void send() {
-        GatewayCall<SubmitResult> call = GatewayCall.post(
-                        "transactions", TransactionCodec.encode(transaction), this::readResult)
-                .conclusiveIf(answer -> answer instanceof SubmitResult.Final || isConflict(answer))
-                .reportingTo(failure -> mayBePending = mayBePending || failure.mayHaveArrived());
+        boolean isTrusting = session.settings().trustsGateways();
+        Optional<LightClient> verifier = isTrusting ? Optional.empty() : Optional.of(proofs.current());
+        String query = verifier.map(client -> "?" + WireCodec.TRUSTED_EPOCH + "="
+                        + client.trusted().config().epoch())
+                .orElse("");
+        GatewayCall<SubmitResult> call = GatewayCall.<SubmitResult>post(
+                        "transactions" + query,
+                        TransactionCodec.encode(transaction),
+                        (in, context) -> readResult(in, context, verifier))
+                .conclusiveIf(answer -> answer instanceof SubmitResult.Final || (isConflict(answer) && isCall()))
+                .reportingTo(failure -> {
+                    mayBePending = mayBePending || failure.mayHaveArrived();
+                    isDisclosed = isDisclosed || (!isTrusting && failure.status() != 0);
+                });
         CompletableFuture<SubmitResult> response = pauses == 0 ? session.submit(call) : session.write(call);
         response.whenComplete((answer, failure) -> {
             if (failure == null) {
@@ -89,48 +105,73 @@ final class RemoteSubmission {
         });
     }
 
-    private SubmitResult readResult(CanonicalReader in, GatewayCall.ResponseContext context)
+    /** Whether an account client has just signed the transaction, so that it cannot have run before. */
+    private boolean isCall() {
+        return onConflict.isPresent();
+    }
+
+    private SubmitResult readResult(
+            CanonicalReader in, GatewayCall.ResponseContext context, Optional<LightClient> verifier)
             throws MalformedException, AttemptFailure {
-        SubmitResult answer = WireCodec.readSubmitResult(in, id);
-        if (answer instanceof SubmitResult.Indeterminate unknown) {
+        WireCodec.SubmitAnswer answer = WireCodec.readSubmitAnswer(in, id);
+        SubmitResult reported = answer.result();
+        isDisclosed = isDisclosed || verifier.isPresent();
+        if (reported instanceof SubmitResult.Indeterminate unknown
+                && unknown.refusal().isEmpty()) {
             throw AttemptFailure.unfinished("INDETERMINATE", unknown.reason());
-        } else if (answer instanceof SubmitResult.Final done
-                && done.receipt().height() > context.envelope().head().height()) {
-            throw AttemptFailure.invalid("the receipt is for a block that the node does not have");
-        } else if (isConflict(answer)) {
+        } else if (reported instanceof SubmitResult.Final done) {
+            if (done.receipt().height() > context.envelope().head().height()) {
+                throw AttemptFailure.invalid("the receipt is for a block that the node does not have");
+            } else if (verifier.isPresent()) {
+                proofs.verifyReceipt(verifier.get(), answer.proof());
+            }
+        } else if (isConflict(reported)) {
             session.pool().failOverFrom(context.gateway()); // if it is false, the next attempt must go elsewhere
         }
-        return answer;
+        return reported;
     }
 
     private static boolean isConflict(SubmitResult answer) {
         return answer instanceof SubmitResult.Dropped
-                || isRejectedAs(answer, Rejection.Reason.SEQUENCE_USED)
-                || isRejectedAs(answer, Rejection.Reason.SEQUENCE_TAKEN);
+                || isRefusedAs(answer, Rejection.Reason.SEQUENCE_USED)
+                || isRefusedAs(answer, Rejection.Reason.SEQUENCE_TAKEN);
     }
 
-    private static boolean isRejectedAs(SubmitResult answer, Rejection.Reason reason) {
-        return answer instanceof SubmitResult.Rejected rejected
-                && rejected.rejection().reason() == reason;
+    private static boolean isRefusedAs(SubmitResult answer, Rejection.Reason reason) {
+        return answer.refusal().filter(refusal -> refusal.reason() == reason).isPresent();
     }
 
     private void onAnswer(SubmitResult answer) {
         mayBePending = mayBePending || answer instanceof SubmitResult.Dropped;
-        if (isConflict(answer) && (mayBePending || onConflict.isPresent())) {
+        if (answer instanceof SubmitResult.Final || (answer instanceof SubmitResult.Indeterminate && !isCall())) {
+            result.complete(answer);
+        } else if (isConflict(answer) && (mayBePending || isCall())) {
             mayBePending = true; // whatever a gateway says next, it has had the transaction
             onConflict.ifPresent(Runnable::run);
-            if (isRejectedAs(answer, Rejection.Reason.SEQUENCE_TAKEN)) {
+            if (isRefusedAs(answer, Rejection.Reason.SEQUENCE_TAKEN)) {
                 pause(this::settle, describe(answer)); // the other transaction is still pending
             } else {
                 settle();
             }
-        } else if (!mayBePending || !(answer instanceof SubmitResult.Rejected rejected)) {
-            result.complete(answer);
-        } else if (rejected.rejection().isTransient()) {
+        } else if (!mayBePending) {
+            refuse(answer.refusal().orElseThrow());
+        } else if (answer.refusal().orElseThrow().isTransient()) {
             pause(this::send, describe(answer));
         } else {
             giveUp("a node may have accepted it, and then " + describe(answer));
         }
+    }
+
+    /** Ends a submission that no honest node has accepted. */
+    private void refuse(Rejection rejection) {
+        if (!isDisclosed) {
+            result.complete(new SubmitResult.Rejected(rejection));
+            return;
+        }
+        String why = "it was refused, " + rejection.reason() + ": " + rejection.message()
+                + ". An untrusted gateway has the signed transaction, and could submit it until "
+                + Instant.ofEpochMilli(transaction.body().validUntil());
+        result.complete(new SubmitResult.Indeterminate(id, why, Optional.of(rejection)));
     }
 
     private static String describe(SubmitResult answer) {
@@ -145,18 +186,15 @@ final class RemoteSubmission {
         } else if (mayBePending) {
             giveUp(String.valueOf(failure.getMessage()));
         } else if (isRetryable) {
-            result.complete(unsent(Rejection.Reason.NOT_RUNNING, failure));
+            refuse(new Rejection(Rejection.Reason.NOT_RUNNING, failure.getMessage()));
         } else if (failure instanceof GatewayException refusal
                 && refusal.reason().equals("TOO_LARGE")) {
-            result.complete(unsent(Rejection.Reason.TOO_LARGE, failure));
+            refuse(new Rejection(Rejection.Reason.TOO_LARGE, failure.getMessage()));
+        } else if (isDisclosed) {
+            giveUp(String.valueOf(failure.getMessage()));
         } else {
             result.completeExceptionally(failure);
         }
-    }
-
-    /** The result for a transaction that has reached no node. */
-    static SubmitResult unsent(Rejection.Reason reason, Throwable failure) {
-        return new SubmitResult.Rejected(new Rejection(reason, failure.getMessage()));
     }
 
     /** Asks which transaction has used the sequence number. */
@@ -194,13 +232,14 @@ final class RemoteSubmission {
         if (!session.settings().trustsGateways()) {
             return proofs.fetch(
                             path,
+                            IfStale.PROCEED,
                             trusted -> encodeSearch(anyRequest().continuing(trusted)),
                             (proof, minHeight) -> outcomeIn(proof).isPresent())
                     .thenApply(RemoteProofs.CheckedProof::result);
         }
         long epoch = session.description().config().epoch();
         return session.read(
-                        RemoteProofs.unverified(path, encodeSearch(anyRequest().since(epoch))))
+                        RemoteProofs.unverified(path, encodeSearch(anyRequest().since(epoch))), IfStale.PROCEED)
                 .thenApply(answer -> answer instanceof ProofResult.Created created
                                 && outcomeIn(created.proof()).isEmpty()
                         ? new ProofResult.NotFinalYet("the proof is for another sequence number")

@@ -33,13 +33,15 @@ final class SubmissionBatcher {
     private final Duration timeout;
     private List<Part> waiting = new ArrayList<>(); // guarded by this
 
+    /** @param query that of the transaction's own request, with its question mark; or empty */
     private record Part(
-            GatewayEndpoint gateway, Bytes transaction, long minHeight, CompletableFuture<Optional<Reply>> reply) {
-        /** A refusal may be due to sharing, as with a proxy's size limit, or an urgent call of a rate-limited client. */
+            GatewayEndpoint gateway,
+            String query,
+            Bytes transaction,
+            long minHeight,
+            CompletableFuture<Optional<Reply>> reply) {
         void complete(Reply response) {
-            boolean isUnprocessed =
-                    response.status() != 200 && !AttemptFailure.of(response).mayHaveArrived();
-            reply.complete(isUnprocessed ? Optional.empty() : Optional.of(response));
+            reply.complete(Optional.of(response));
         }
 
         void sendAlone() {
@@ -55,16 +57,18 @@ final class SubmissionBatcher {
     }
 
     /**
-     * Offers an encoded transaction for a shared request.
+     * Offers the submission of a transaction for a shared request.
      *
-     * @param reply completes on the executor with the response that the transaction would have got alone; or with none, if no
-     *     gateway has processed it and the caller must send it alone
+     * @param reply completes on the executor with the response that the transaction would have got alone; or with none, if it
+     *     was not sent and the caller must send it alone
      */
-    void offer(GatewayEndpoint gateway, Bytes transaction, long minHeight, CompletableFuture<Optional<Reply>> reply) {
+    void offer(GatewayEndpoint gateway, GatewayCall<?> call, long minHeight, CompletableFuture<Optional<Reply>> reply) {
+        String query =
+                call.path().contains("?") ? call.path().substring(call.path().indexOf('?')) : "";
         boolean isFirst;
         synchronized (this) {
             isFirst = waiting.isEmpty();
-            waiting.add(new Part(gateway, transaction, minHeight, reply));
+            waiting.add(new Part(gateway, query, call.content().orElseThrow().bytes(), minHeight, reply));
         }
         if (isFirst) {
             callbacks.execute(() -> executor.execute(this::sendWaiting));
@@ -96,7 +100,8 @@ final class SubmissionBatcher {
             bytes += part.transaction().size();
             if (count == SharedRequestCodec.MAX_PARTS
                     || bytes > SharedRequestCodec.MAX_CONTENT_BYTES
-                    || !part.gateway().equals(parts.get(0).gateway())) {
+                    || !part.gateway().equals(parts.get(0).gateway())
+                    || !part.query().equals(parts.get(0).query())) {
                 break;
             }
             count++;
@@ -110,7 +115,13 @@ final class SubmissionBatcher {
             Bytes body = SharedRequestCodec.encodeRequest(
                     parts.stream().map(Part::transaction).toList());
             long minHeight = parts.stream().mapToLong(Part::minHeight).max().orElseThrow();
-            request = parts.get(0).gateway().request(PATH, minHeight, Optional.of(GatewayCall.Payload.binary(body)));
+            request = parts.get(0)
+                    .gateway()
+                    .request(
+                            PATH + parts.get(0).query(),
+                            minHeight,
+                            /* requiresSync= */ true,
+                            Optional.of(GatewayCall.Payload.binary(body)));
         } catch (RuntimeException | Error e) { // such as a signer's, which each part then reports
             parts.forEach(Part::sendAlone);
             return;

@@ -99,9 +99,11 @@ final class FaultyProxy implements AutoCloseable {
         private HttpResponse<InputStream> open(String pathAndQuery) {
             HttpRequest.Builder request = HttpRequest.newBuilder(target.resolve(pathAndQuery))
                     .method(exchange.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(body));
-            Optional.ofNullable(exchange.getRequestHeaders().getFirst("ledger-min-height"))
-                    .filter(height -> forwardsMinHeight)
-                    .ifPresent(height -> request.header("ledger-min-height", height));
+            for (String name : List.of("ledger-min-height", WireCodec.REQUIRE_SYNC_HEADER)) {
+                Optional.ofNullable(exchange.getRequestHeaders().getFirst(name))
+                        .filter(value -> forwardsMinHeight)
+                        .ifPresent(value -> request.header(name, value));
+            }
             return transport
                     .start(request.build(), HttpResponse.BodyHandlers.ofInputStream())
                     .join();

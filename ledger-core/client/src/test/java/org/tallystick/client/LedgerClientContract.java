@@ -320,8 +320,12 @@ abstract class LedgerClientContract {
                 .cause()
                 .isInstanceOfSatisfying(
                         SubmitException.class,
-                        failure -> assertThat(failure.result()).isInstanceOf(SubmitResult.Rejected.class));
-        assertThat(client.submitForOutcome(unknown).join()).isInstanceOf(SubmitResult.Rejected.class);
+                        failure -> assertThat(failure.result()).isInstanceOf(resultOfARefusal()));
+        assertThat(client.submitForOutcome(unknown).join()).isInstanceOf(resultOfARefusal());
+    }
+
+    Class<? extends SubmitResult> resultOfARefusal() {
+        return SubmitResult.Rejected.class;
     }
 
     @Test
@@ -442,11 +446,10 @@ abstract class LedgerClientContract {
     void aRejectionHasItsReason() {
         AccountClient impostor = client.account(Town.id(FAMILY), List.of(Town.key(99)));
 
-        assertThat(impostor.callForOutcome(grant(30)).join().submitted())
-                .isInstanceOfSatisfying(
-                        SubmitResult.Rejected.class,
-                        rejected ->
-                                assertThat(rejected.rejection().reason()).isEqualTo(Rejection.Reason.WRONG_SIGNERS));
+        SubmitResult result = impostor.callForOutcome(grant(30)).join().submitted();
+
+        assertThat(result).isInstanceOf(resultOfARefusal());
+        assertThat(result.refusal().map(Rejection::reason)).contains(Rejection.Reason.WRONG_SIGNERS);
     }
 
     @Test

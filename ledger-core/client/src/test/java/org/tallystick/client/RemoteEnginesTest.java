@@ -66,8 +66,11 @@ class RemoteEnginesTest extends RemoteFixture {
 
     @Test
     void proofOfWorkAlsoLacksProofs() {
-        RemoteLedger client =
+        RemoteLedger verifying =
                 connectTo(new PowEngine(), PowSettings.of(1, 300, 10_000, 1_000).encode());
+        assertThat(refusalOf(verifying.account(FAMILY).call(grant(1))::join))
+                .hasMessageContainingAll("sends no write", "trustGateways");
+        RemoteLedger client = keep(builder(first.uri()).trustGateways().connect());
         Hash id = callQueryAndSubscribe(client);
 
         assertThatThrownBy(client.proveAndVerify(ProofRequest.transaction(id))::join)

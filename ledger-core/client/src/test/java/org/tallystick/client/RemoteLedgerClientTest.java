@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerClient;
+import org.tallystick.api.SubmitResult;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 
@@ -15,5 +16,10 @@ class RemoteLedgerClientTest extends LedgerClientContract {
                 .signIn(Town.MUNICIPALITY)
                 .timeout(Duration.ofSeconds(90))
                 .connect();
+    }
+
+    @Override
+    Class<? extends SubmitResult> resultOfARefusal() {
+        return SubmitResult.Indeterminate.class;
     }
 }

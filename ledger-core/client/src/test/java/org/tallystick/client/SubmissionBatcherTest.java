@@ -9,6 +9,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +31,7 @@ import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.Town;
+import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.internal.remote.SharedRequestCodec;
 import org.tallystick.internal.remote.WireCodec;
 import org.tallystick.internal.runtime.SystemRuntime;
@@ -52,6 +54,8 @@ class SubmissionBatcherTest extends RemoteFixture {
 
     @BeforeEach
     void openBatcher() throws IOException {
+        // A busy machine would otherwise reach the rate limit, which also causes resending.
+        first.limits(new GatewayLimits(1_000, 1_000, Duration.ofSeconds(10)));
         openPublic();
         proxy = proxy(first);
         SystemRuntime runtime = keep(new SystemRuntime("batcher", (thread, failure) -> {}));
@@ -66,6 +70,8 @@ class SubmissionBatcherTest extends RemoteFixture {
                 List.of(),
                 List.of(),
                 false,
+                false,
+                address -> Map.of(),
                 1,
                 TIMEOUT,
                 Clock.systemUTC());
@@ -89,7 +95,11 @@ class SubmissionBatcherTest extends RemoteFixture {
         List<CompletableFuture<Optional<Reply>>> replies = new ArrayList<>();
         for (Bytes body : bodies) {
             replies.add(new CompletableFuture<>());
-            batcher.offer(gateway, body, 0, replies.get(replies.size() - 1));
+            batcher.offer(
+                    gateway,
+                    GatewayCall.post("transactions", body, (in, context) -> body),
+                    0,
+                    replies.get(replies.size() - 1));
         }
         callbacks.remove(0).run();
         return replies;
@@ -103,7 +113,8 @@ class SubmissionBatcherTest extends RemoteFixture {
             throws MalformedException {
         CanonicalReader in = CanonicalReader.of(reply.join().orElseThrow().body());
         WireCodec.readEnvelope(in);
-        return WireCodec.readSubmitResult(in, TransactionCodec.id(transaction.body()));
+        return WireCodec.readSubmitAnswer(in, TransactionCodec.id(transaction.body()))
+                .result();
     }
 
     @Test
@@ -137,20 +148,28 @@ class SubmissionBatcherTest extends RemoteFixture {
         IntStream.range(0, 66).forEach(number -> bodies.add(Bytes.utf8("small " + number)));
         IntStream.of(16_001, 8_000, 8_000, 1).forEach(size -> bodies.add(Bytes.wrap(new byte[size])));
 
-        assertThat(offerTogether(bodies).stream().map(CompletableFuture::join)).containsOnly(Optional.empty());
+        assertThat(offerTogether(bodies).stream().map(reply -> reply.join().map(Reply::status)))
+                .containsOnly(Optional.of(413), Optional.empty());
         assertThat(requests)
                 .containsExactlyInAnyOrder(bodies.subList(0, 64), bodies.subList(64, 66), bodies.subList(67, 69));
     }
 
     @Test
-    void aLoneTransactionAndARefusedPartAreLeftToTheCaller() {
+    void aLoneTransactionIsLeftToTheCallerAndAPartIsRefusedAlone() {
         assertThat(offerTogether(encode(List.of(signed(1, 0)))).get(0).join()).isEmpty();
         assertThat(proxy.paths).isEmpty();
 
         List<CompletableFuture<Optional<Reply>>> replies =
                 offerTogether(List.of(Bytes.utf8("malformed"), TransactionCodec.encode(signed(1, 0))));
-        assertThat(replies.get(0).join()).isEmpty();
-        assertThat(replies.get(1).join()).isPresent();
+        assertThat(replies.stream().map(reply -> reply.join().orElseThrow().status()))
+                .containsExactly(400, 200);
+    }
+
+    @Test
+    void transactionsOfARefusedSharedRequestAreSentAlone() {
+        proxy.on("submissions", request -> request.respond(413, Bytes.utf8("too large")));
+
+        assertThat(resultsOf(callInParallel(connect(proxy.uri()), 0, 100))).isEqualTo(range(0, 100));
     }
 
     @Test

@@ -136,7 +136,7 @@ final class BlockCases {
                 response(
                         "result of a submission",
                         out -> WireCodec.write(new SubmitResult.Final(receipt), out),
-                        in -> WireCodec.readSubmitResult(in, id)),
+                        in -> WireCodec.readSubmitAnswer(in, id)),
                 sharedResponse(),
                 response(
                         "status",

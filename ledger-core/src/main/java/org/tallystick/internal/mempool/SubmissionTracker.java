@@ -6,11 +6,15 @@ import org.tallystick.api.Rejection;
 import org.tallystick.api.Rejection.Reason;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.contract.Payer;
+import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.PayerResolver;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Receipt;
+import org.tallystick.model.Transaction;
+import org.tallystick.spi.storage.StorageException;
 
 /** Registers the futures of local submissions, and accounts for the rejected ones in metrics and health findings. Thread-safe. */
 public record SubmissionTracker(
@@ -39,18 +43,53 @@ public record SubmissionTracker(
         return rejected(new Rejection(Reason.BUSY, message));
     }
 
-    /** Completes a registered submission as rejected. If the transaction is already final, it gets its receipt instead. */
+    /**
+     * Completes a registered submission that the node does not accept. A transaction that is already final gets its receipt,
+     * and one that may be final is indeterminate.
+     */
     void reject(Submission submission, Hash id, Rejection rejection) {
-        Optional<Receipt> receipt = switch (rejection.reason()) {
-            case SEQUENCE_USED, EXPIRED -> chain.reader().receipt(id);
-            default -> Optional.empty();
-        };
+        Optional<Receipt> receipt = isAboutThePast(rejection) ? chain.reader().receipt(id) : Optional.empty();
         if (receipt.isPresent()) {
             submissions.complete(receipt.get());
-        } else {
-            rejections.count(rejection.reason());
-            submissions.reject(id, submission.future(), new SubmitResult.Rejected(rejection));
+            return;
         }
+        rejections.count(rejection.reason());
+        SubmitResult result = doubtAbout(submission.body(), rejection)
+                .<SubmitResult>map(doubt -> new SubmitResult.Indeterminate(
+                        id,
+                        "it was refused, " + rejection.reason() + ": " + rejection.message()
+                                + ". If it was submitted before, it may have run: " + doubt,
+                        Optional.of(rejection)))
+                .orElseGet(() -> new SubmitResult.Rejected(rejection));
+        submissions.reject(id, submission.future(), result);
+    }
+
+    /** Whether a rejection is what the resubmission of a final transaction normally gets. */
+    private static boolean isAboutThePast(Rejection rejection) {
+        return rejection.reason() == Reason.SEQUENCE_USED || rejection.reason() == Reason.EXPIRED;
+    }
+
+    /** Returns why this node cannot rule out that a transaction without a receipt has run. */
+    private Optional<String> doubtAbout(Transaction body, Rejection rejection) {
+        if (rejection.isTransient() || rejection.reason() == Reason.BAD_SIGNATURE) {
+            return Optional.empty();
+        }
+        try (ChainView view = chain.view()) {
+            if (AccountValidator.nextSequence(view::state, body.sender(), body.lane()) <= body.sequence()) {
+                boolean mayBeBehind = rejection.reason() == Reason.EXPIRED
+                        && view.head().header().timestamp() <= body.validUntil();
+                return mayBeBehind ? Optional.of("this node knows no final block after its expiry") : Optional.empty();
+            }
+        } catch (StorageException e) {
+            return Optional.of("this node cannot read its store");
+        }
+        if (!isAboutThePast(rejection)) {
+            return Optional.of("its sequence number is used");
+        }
+        long retainedFrom = chain.retainedFrom();
+        return retainedFrom <= 1
+                ? Optional.empty()
+                : Optional.of("this node lacks blocks below " + retainedFrom + "; ask a node that has them");
     }
 
     /** Raises a health finding if the reason is a lack of capacity, and the payer is this node's concern. */

@@ -33,6 +33,22 @@ public final class MerkleProofs {
                 (from, to) -> MerkleTree.root(leafHashes.subList((int) from, (int) to)), index, leafHashes.size());
     }
 
+    /** Hashes a whole tree once, so that each of its proofs needs no hashing. The result is thread-safe. */
+    public static SubtreeRoots subtreeRoots(List<Hash> leafHashes) {
+        List<List<Hash>> levels = new ArrayList<>(List.of(List.copyOf(leafHashes)));
+        for (List<Hash> below = levels.get(0); below.size() > 1; below = levels.get(levels.size() - 1)) {
+            List<Hash> level = new ArrayList<>();
+            for (int i = 0; i < below.size(); i += 2) {
+                level.add(i + 1 < below.size() ? MerkleTree.nodeHash(below.get(i), below.get(i + 1)) : below.get(i));
+            }
+            levels.add(level);
+        }
+        return (from, to) -> {
+            int level = Long.SIZE - Long.numberOfLeadingZeros(to - from - 1);
+            return levels.get(level).get((int) (from >> level));
+        };
+    }
+
     /**
      * Builds an inclusion proof from the subtree roots of a tree with {@code size} leaves.
      *

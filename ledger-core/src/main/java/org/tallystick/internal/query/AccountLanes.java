@@ -139,9 +139,14 @@ public final class AccountLanes {
         return backend.now();
     }
 
-    /** Returns the expiry of a call made now. The maximum leaves a margin for clock skew. */
+    /** Leaves a margin for clock skew. */
+    Duration maxValidity() {
+        return Duration.ofMillis(backend.parameters().maxTransactionLifetimeMs() / 8 * 7);
+    }
+
+    /** Returns the expiry of a call made now. */
     long validUntil(Duration validFor) {
-        Duration longest = Duration.ofMillis(backend.parameters().maxTransactionLifetimeMs() / 8 * 7);
+        Duration longest = maxValidity();
         Duration chosen = validFor.compareTo(longest) < 0 ? validFor : longest;
         return Math.min(backend.networkTime() + chosen.toMillis(), now() + longest.toMillis());
     }
@@ -324,8 +329,10 @@ public final class AccountLanes {
             }
             if (result instanceof SubmitResult.Final
                     || result instanceof SubmitResult.Dropped
-                    || (result instanceof SubmitResult.Rejected rejected
-                            && !rejected.rejection().isTransient())) {
+                    || (result != null
+                            && result.refusal()
+                                    .filter(why -> !why.isTransient())
+                                    .isPresent())) {
                 release(slot);
             }
         });

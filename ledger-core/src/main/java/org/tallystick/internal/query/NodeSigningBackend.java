@@ -75,9 +75,12 @@ public record NodeSigningBackend(Ledger ledger, Supplier<LedgerClock> clock) imp
         return ledger.attachments().deposit(sender, attachment);
     }
 
+    /** The node cannot know that the transaction is new, and so has not run in blocks that it lacks. */
     @Override
     public CompletableFuture<SubmitResult> submit(SignedTransaction transaction) {
-        return ledger.submitForOutcome(transaction);
+        CompletableFuture<SubmitResult> submitted = ledger.submitForOutcome(transaction);
+        return submitted.thenApply(result ->
+                result.refusal().<SubmitResult>map(SubmitResult.Rejected::new).orElse(result));
     }
 
     /** The number is used, and the node has no receipt for the transaction. */

@@ -101,6 +101,11 @@ public record SigningAccountClient(
 
     @Override
     public AccountClient withValidity(Duration other) {
+        if (other.compareTo(DEFAULT_VALIDITY) > 0 && other.compareTo(lanes.maxValidity()) > 0) {
+            throw new IllegalArgumentException("this ledger allows a validity of at most "
+                    + lanes.maxValidity().toSeconds() + " s, not " + other.toSeconds()
+                    + " s; to repeat a call safely after a longer time, give it an idempotency key");
+        }
         return new SigningAccountClient(backend, lanes, retryDelays, id, signers, fees, other, idempotencyKey);
     }
 

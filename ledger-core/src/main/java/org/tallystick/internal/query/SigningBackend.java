@@ -11,7 +11,6 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
-import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 
@@ -46,19 +45,17 @@ public interface SigningBackend {
 
     CompletableFuture<Void> deposit(AccountId sender, Attachment<?> attachment);
 
-    /** Submits a transaction, and passes its outcome through {@link AccountLanes#watch}. */
+    /**
+     * Submits a transaction that no other process has had, and passes its outcome through {@link AccountLanes#watch}. A receipt
+     * is certainly the ledger's.
+     */
     CompletableFuture<SubmitResult> submit(SignedTransaction transaction);
 
     /** Whether it is certain that another transaction has used the sequence number of one that {@link #submit} has dropped. */
     CompletableFuture<Boolean> isSuperseded(Transaction body, SubmitResult.Dropped dropped);
 
-    /** Whether a rejection from {@link #submit} means that no node has the transaction. Only then may it be signed again. */
+    /** Whether a refusal means that no node has the transaction. If not, {@link #submit} reports it as indeterminate. */
     boolean trustsRejections();
-
-    /** Whether a receipt from {@link #submit} is certainly the ledger's. Only then may a call be signed again because of it. */
-    default CompletableFuture<Boolean> isAuthentic(Receipt receipt) {
-        return CompletableFuture.completedFuture(trustsRejections());
-    }
 
     /** Whether no later submission can succeed. */
     boolean hasFailed();

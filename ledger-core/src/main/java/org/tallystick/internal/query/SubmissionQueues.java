@@ -52,6 +52,7 @@ final class SubmissionQueues {
         Key key;
         long arrival;
         int timedRetries;
+        volatile SubmitResult doubt; // the last refusal of a gateway that can still submit it; null if there was none
 
         Entry(SignedTransaction transaction) {
             this.transaction = transaction;
@@ -61,6 +62,11 @@ final class SubmissionQueues {
         Transaction body() {
             return transaction.body();
         }
+
+        /** A rejection of a later attempt says nothing about an earlier one. */
+        void complete(SubmitResult result) {
+            outcome.complete(doubt != null && result instanceof SubmitResult.Rejected ? doubt : result);
+        }
     }
 
     /** Exists from a rejection until its timer finds it empty. Guarded by the enclosing instance. */
@@ -68,7 +74,7 @@ final class SubmissionQueues {
         final Key key;
         final NavigableSet<Entry> entries = new TreeSet<>(Comparator.comparingLong(entry -> entry.arrival));
         int permits; // how many entries may be submitted now
-        SubmitResult lastRejection;
+        Rejection lastRejection;
 
         Queue(Key key) {
             this.key = key;
@@ -97,7 +103,7 @@ final class SubmissionQueues {
         this.retryDelays = retryDelays;
     }
 
-    /** Completes with the outcome. That is a transient rejection only if waiting cannot help, or the transaction has expired. */
+    /** Completes with the outcome. That is a transient refusal only if waiting cannot help, or the transaction has expired. */
     CompletableFuture<SubmitResult> submit(SignedTransaction transaction) {
         Entry entry = new Entry(transaction);
         synchronized (this) {
@@ -119,12 +125,17 @@ final class SubmissionQueues {
         var unused = submitted.whenComplete((result, fault) -> {
             try {
                 if (fault == null && isWorthWaiting(entry.body(), result)) {
-                    requeue(entry, result);
+                    if (result instanceof SubmitResult.Indeterminate) {
+                        entry.doubt = result;
+                    }
+                    requeue(entry, result.refusal().orElseThrow());
                     return;
                 }
                 onOutcome(entry, wasPending).forEach(this::drain); // before the caller can submit its next call
                 if (fault == null) {
-                    entry.outcome.complete(result);
+                    entry.complete(result);
+                } else if (entry.doubt != null) {
+                    entry.outcome.complete(entry.doubt);
                 } else {
                     entry.outcome.completeExceptionally(fault);
                 }
@@ -144,18 +155,19 @@ final class SubmissionQueues {
 
     /** A failed node never recovers, so the caller should fail over immediately. */
     private boolean isWorthWaiting(Transaction body, SubmitResult result) {
-        if (!(result instanceof SubmitResult.Rejected rejected)) {
+        Rejection rejection = result.refusal().orElse(null);
+        if (rejection == null) {
             return false;
         }
-        Rejection.Reason reason = rejected.rejection().reason();
-        return rejected.rejection().isTransient()
+        Rejection.Reason reason = rejection.reason();
+        return rejection.isTransient()
                 && reason != Rejection.Reason.SEQUENCE_TAKEN
                 && backend.now() < body.validUntil()
                 && !(reason == Rejection.Reason.NOT_RUNNING && backend.hasFailed());
     }
 
     /** Returns a rejected transaction to its place in the order of arrival. */
-    private void requeue(Entry entry, SubmitResult rejection) {
+    private void requeue(Entry entry, Rejection rejection) {
         Queue queue;
         boolean isNew;
         int timedRetries;
@@ -233,7 +245,7 @@ final class SubmissionQueues {
     private void onTimer(Queue queue, boolean isOpen) {
         long now = backend.now();
         List<Entry> ended;
-        SubmitResult lastRejection;
+        Rejection lastRejection;
         int timedRetries = 0;
         synchronized (this) {
             ended = queue.removeIf(entry -> !isOpen || entry.body().validUntil() <= now);
@@ -251,6 +263,6 @@ final class SubmissionQueues {
             startTimer(queue, timedRetries);
             drain(queue);
         }
-        ended.forEach(entry -> entry.outcome.complete(lastRejection));
+        ended.forEach(entry -> entry.complete(new SubmitResult.Rejected(lastRejection)));
     }
 }

@@ -88,6 +88,7 @@ final class WriteRound {
     private CompletableFuture<SubmitResult> submitUntilSettled(SignedTransaction transaction) {
         return submitOnce(transaction)
                 .thenCompose(result -> result instanceof SubmitResult.Indeterminate unknown
+                                && unknown.refusal().isEmpty()
                         ? resend(transaction, unknown)
                         : CompletableFuture.completedFuture(result));
     }
@@ -140,22 +141,13 @@ final class WriteRound {
         if (hasSucceeded(outcome)) {
             complete(position, outcome);
             return awaitFrom(position + 1);
-        } else if (outcome instanceof SubmitResult.Indeterminate) {
-            return awaitUnknownFrom(position);
-        } else if (outcome instanceof SubmitResult.Rejected && !client.backend().trustsRejections()) {
+        } else if (outcome.refusal().isPresent() && !client.backend().trustsRejections()) {
             complete(position, outcome);
             return CompletableFuture.completedFuture(abandonAfter(position));
-        } else if (outcome instanceof SubmitResult.Final done && causesResend(position, outcome)) {
-            return client.backend()
-                    .isAuthentic(done.receipt())
-                    .thenCompose(
-                            isAuthentic -> isAuthentic ? onFailure(position, outcome) : awaitUnknownFrom(position));
+        } else if (outcome instanceof SubmitResult.Indeterminate) {
+            return awaitUnknownFrom(position);
         }
         return onFailure(position, outcome);
-    }
-
-    private boolean causesResend(int position, SubmitResult failure) {
-        return position + 1 < batches.size() || needsSplitting(position, failure) || isOutOfOrder(position, failure);
     }
 
     private CompletableFuture<Result> onFailure(int position, SubmitResult outcome) {

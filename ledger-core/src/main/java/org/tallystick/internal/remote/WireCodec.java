@@ -60,6 +60,12 @@ public final class WireCodec {
     /** The header of a {@code BEHIND} response that has the node's height, if the node is in sync with its peers. */
     public static final String SYNCED_HEIGHT_HEADER = "ledger-synced-height";
 
+    /** The request header with which a client refuses a node that knows it is cut off or behind. Its value is {@code true}. */
+    public static final String REQUIRE_SYNC_HEADER = "ledger-require-sync";
+
+    /** The query parameter of a submission with the epoch that the client trusts. It asks for a proof of the receipt. */
+    public static final String TRUSTED_EPOCH = "trustedEpoch";
+
     private static final int VERSION = 1;
     private static final int MAX_NAME = 64;
     private static final int MAX_MESSAGE_CHARS = 4_096;
@@ -83,6 +89,13 @@ public final class WireCodec {
 
     /** A lane's next sequence number, which no block up to the height has used. */
     public record LanePosition(long height, long sequence) {}
+
+    /**
+     * The response to a submission.
+     *
+     * @param proof the unverified proof of a final result's receipt, if the gateway has sent one
+     */
+    public record SubmitAnswer(SubmitResult result, Optional<Proof> proof) {}
 
     /** A call whose fee is to be estimated. */
     public record QuotedCall(AccountId sender, ContractId contract, Bytes call) {}
@@ -221,26 +234,46 @@ public final class WireCodec {
         if (result instanceof SubmitResult.Final done) {
             out.u8(1).bytes32(ReceiptCodec.encode(done.receipt()));
         } else if (result instanceof SubmitResult.Rejected rejected) {
-            out.u8(2).text(rejected.rejection().reason().name());
-            writeMessage(rejected.rejection().message(), out);
+            write(rejected.rejection(), out.u8(2));
         } else if (result instanceof SubmitResult.Dropped dropped) {
             writeMessage(dropped.reason(), out.u8(3));
         } else {
             writeMessage(((SubmitResult.Indeterminate) result).reason(), out.u8(4));
+            writeOptional(result.refusal(), refusal -> write(refusal, out), out);
         }
     }
 
+    /** Writes the outcome of a final transaction as a proof, whose only claim is the receipt. */
+    public static void writeProvenReceipt(Proof proof, CanonicalWriter out) {
+        out.u8(5).bytes32(proof.toBytes());
+    }
+
     /** Reads the outcome of the transaction with an id; a receipt for another is malformed. */
-    public static SubmitResult readSubmitResult(CanonicalReader in, Hash id) throws MalformedException {
-        return switch (in.u8("outcome")) {
+    public static SubmitAnswer readSubmitAnswer(CanonicalReader in, Hash id) throws MalformedException {
+        int tag = in.u8("outcome");
+        if (tag == 5) {
+            Proof proof = Proof.read(readBytes(in, "proof"));
+            if (proof.claims().size() != 1 || !(proof.claims().get(0) instanceof Claim.Ended ended)) {
+                throw new MalformedException("the proof is not that of one receipt");
+            }
+            return new SubmitAnswer(new SubmitResult.Final(requireOf(id, ended.receipt())), Optional.of(proof));
+        }
+        SubmitResult result = switch (tag) {
             case 1 -> new SubmitResult.Final(readReceipt(in, id));
-            case 2 ->
-                new SubmitResult.Rejected(
-                        new Rejection(Rejection.Reason.valueOf(in.text("reason", MAX_NAME)), readLine(in)));
+            case 2 -> new SubmitResult.Rejected(readRejection(in));
             case 3 -> new SubmitResult.Dropped(id, readLine(in));
-            case 4 -> new SubmitResult.Indeterminate(id, readLine(in));
+            case 4 -> new SubmitResult.Indeterminate(id, readLine(in), readOptional(in, WireCodec::readRejection));
             default -> throw unknown("outcome");
         };
+        return new SubmitAnswer(result, Optional.empty());
+    }
+
+    private static void write(Rejection rejection, CanonicalWriter out) {
+        writeMessage(rejection.message(), out.text(rejection.reason().name()));
+    }
+
+    private static Rejection readRejection(CanonicalReader in) throws MalformedException {
+        return new Rejection(Rejection.Reason.valueOf(in.text("reason", MAX_NAME)), readLine(in));
     }
 
     public static void write(TransactionStatus status, CanonicalWriter out) {
@@ -286,7 +319,10 @@ public final class WireCodec {
     }
 
     private static Receipt readReceipt(CanonicalReader in, Hash id) throws MalformedException {
-        Receipt receipt = ReceiptCodec.decode(readBytes(in, "receipt"));
+        return requireOf(id, ReceiptCodec.decode(readBytes(in, "receipt")));
+    }
+
+    private static Receipt requireOf(Hash id, Receipt receipt) throws MalformedException {
         if (!receipt.transactionId().equals(id)) {
             throw new MalformedException("the receipt is for another transaction than " + id);
         }

@@ -236,8 +236,8 @@ public final class SimClient {
                 settle();
             }
         } else if (id.equals(currentId)) {
-            if (result instanceof SubmitResult.Rejected rejected) {
-                rejected(machine, rejected.rejection(), number);
+            if (result.refusal().isPresent()) {
+                rejected(machine, result.refusal().get(), number);
             } else {
                 retrySoon(number);
             }

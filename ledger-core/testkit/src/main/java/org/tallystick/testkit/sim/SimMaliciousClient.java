@@ -108,8 +108,7 @@ final class SimMaliciousClient {
             }
             cluster.checks().acknowledged(machine, ended.receipt());
             next[lane] = Math.max(next[lane], sequence + 1);
-        } else if (result instanceof SubmitResult.Rejected rejected
-                && rejected.rejection().reason() == Rejection.Reason.SEQUENCE_USED) {
+        } else if (result.refusal().map(Rejection::reason).orElse(null) == Rejection.Reason.SEQUENCE_USED) {
             next[lane] = Math.max(next[lane], sequence + 1);
         }
     }

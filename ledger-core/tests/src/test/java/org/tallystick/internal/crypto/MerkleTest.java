@@ -98,8 +98,10 @@ class MerkleTest {
         for (int size = 1; size <= MAX_SIZE; size++) {
             List<Hash> tree = hashes.subList(0, size);
             Hash root = MerkleTree.root(tree);
+            MerkleProofs.SubtreeRoots hashedOnce = MerkleProofs.subtreeRoots(tree);
             for (int index = 0; index < size; index++) {
                 List<Hash> proof = MerkleProofs.inclusion(tree, index);
+                assertThat(MerkleProofs.inclusion(hashedOnce, index, size)).isEqualTo(proof);
                 assertThat(MerkleProofs.verifyInclusion(tree.get(index), index, size, proof, root))
                         .as("leaf %s of %s", index, size)
                         .isTrue();

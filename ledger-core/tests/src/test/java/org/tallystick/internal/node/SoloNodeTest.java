@@ -19,6 +19,7 @@ import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerClosedException;
+import org.tallystick.api.Rejection;
 import org.tallystick.api.Rejection.Reason;
 import org.tallystick.api.Retention;
 import org.tallystick.api.SubmitResult;
@@ -204,8 +205,13 @@ class SoloNodeTest {
         assertThat(reason(ledger.submitForOutcome(sign(other)))).isEqualTo(Reason.WRONG_CHAIN);
         assertThat(reason(ledger.submitForOutcome(TransactionCodec.sign(good, List.of(MockSigner.numbered(9))))))
                 .isEqualTo(Reason.WRONG_SIGNERS);
-        assertThat(reason(ledger.submitForOutcome(sign(body(ledger, 0, TOKEN, issue, now - 1)))))
-                .isEqualTo(Reason.EXPIRED);
+        SignedTransaction expired = sign(body(ledger, 0, TOKEN, issue, now - 1));
+        assertThat(ledger.submitForOutcome(expired).join())
+                .as("without a later block, it may have run in one that the node lacks")
+                .isInstanceOfSatisfying(
+                        SubmitResult.Indeterminate.class,
+                        unknown -> assertThat(unknown.refusal().map(Rejection::reason))
+                                .contains(Reason.EXPIRED));
         assertThat(reason(ledger.submitForOutcome(sign(body(ledger, 0, TOKEN, issue, now + 864_000_000L)))))
                 .isEqualTo(Reason.VALID_TOO_LONG);
         assertThat(reason(ledger.submitForOutcome(sign(ledger, 0, new ContractId("none"), issue))))

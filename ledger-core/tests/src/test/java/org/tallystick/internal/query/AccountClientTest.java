@@ -1,6 +1,7 @@
 package org.tallystick.internal.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.Collections;
@@ -182,12 +183,14 @@ class AccountClientTest {
     }
 
     @Test
-    void longestValidityIsThatOfTheLedger() {
-        assertFinal(
-                ledger.account(alice)
-                        .withValidity(Duration.ofSeconds(Long.MAX_VALUE))
-                        .callForOutcome(TokenContract.ID, issue),
-                MINUTE);
+    void aValidityBeyondThatOfTheLedgerIsRefusedInsteadOfShortened() {
+        AccountClient account = ledger.account(alice);
+        Duration longest = Duration.ofMillis(ledger.config().parameters().maxTransactionLifetimeMs() / 8 * 7);
+
+        assertFinal(account.withValidity(longest).callForOutcome(TokenContract.ID, issue), MINUTE);
+        assertThatThrownBy(() -> account.withValidity(Duration.ofDays(1)))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("at most " + longest.toSeconds() + " s", "idempotency key");
     }
 
     @Test

@@ -126,7 +126,13 @@ class WriteQueuesTest {
     }
 
     private void reject(Rejection.Reason reason) {
-        respond(new SubmitResult.Rejected(new Rejection(reason, "for the test")));
+        Rejection rejection = new Rejection(reason, "for the test");
+        Hash id = TransactionCodec.id(inFlight.get(0).body());
+        boolean isCertain = backend.trustsRejections || reason == Rejection.Reason.TOO_LARGE; // checked before sending
+        respond(
+                isCertain
+                        ? new SubmitResult.Rejected(rejection)
+                        : new SubmitResult.Indeterminate(id, "an untrusted gateway has it", Optional.of(rejection)));
     }
 
     private void finalise(Outcome outcome) {
@@ -174,11 +180,14 @@ class WriteQueuesTest {
                 .toList();
     }
 
+    /** A question mark follows the reason of a refusal that is indeterminate. */
     private static String describe(Throwable failure) {
         if (failure instanceof SubmitException unsuccessful) {
-            return unsuccessful.result() instanceof SubmitResult.Rejected rejected
-                    ? rejected.rejection().reason().name()
-                    : unsuccessful.result().getClass().getSimpleName();
+            SubmitResult result = unsuccessful.result();
+            String kind = result.getClass().getSimpleName();
+            return result.refusal()
+                    .map(refusal -> refusal.reason() + (result instanceof SubmitResult.Rejected ? "" : "?"))
+                    .orElse(kind);
         }
         return failure instanceof RevertedException reverted
                 ? reverted.code()
@@ -265,7 +274,7 @@ class WriteQueuesTest {
         reject(Rejection.Reason.QUOTA_EXCEEDED);
 
         assertThat(outcomes(writes))
-                .containsExactly("QUOTA_EXCEEDED", "QUOTA_EXCEEDED", "Indeterminate", "Indeterminate");
+                .containsExactly("QUOTA_EXCEEDED?", "QUOTA_EXCEEDED?", "Indeterminate", "Indeterminate");
         assertThat(inFlight).hasSize(1);
     }
 
@@ -397,7 +406,7 @@ class WriteQueuesTest {
         append(0, 0);
         settle();
         Submitted other = inFlight.remove(0);
-        finalise(new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES));
+        reject(Rejection.Reason.QUOTA_EXCEEDED);
         run(Duration.ofSeconds(1));
         occupyALane();
         append(1, 0);

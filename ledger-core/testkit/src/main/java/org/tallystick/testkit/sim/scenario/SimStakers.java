@@ -120,8 +120,7 @@ final class SimStakers {
             cluster.checks().acknowledged(machine.number(), ended.receipt());
             return true;
         }
-        return result instanceof SubmitResult.Rejected rejected
-                && rejected.rejection().reason() == Rejection.Reason.SEQUENCE_USED;
+        return result.refusal().map(Rejection::reason).orElse(null) == Rejection.Reason.SEQUENCE_USED;
     }
 
     private SignedTransaction sign(Move move) {

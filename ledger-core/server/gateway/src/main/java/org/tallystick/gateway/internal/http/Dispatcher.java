@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.tallystick.gateway.internal.access.ReaderAuthorizer;
 import org.tallystick.gateway.internal.access.RequestAuthorizer;
@@ -30,6 +29,7 @@ import org.tallystick.gateway.internal.shares.GatewayCapacity;
 import org.tallystick.gateway.internal.shares.GroupWorkers;
 import org.tallystick.gateway.internal.shares.JobQueue;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
+import org.tallystick.internal.remote.WireCodec;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.SafeText;
@@ -51,7 +51,7 @@ final class Dispatcher {
     private final WorkBudgets budgets;
     private final RequestCharges charges;
     private final ThrottledLogger errorLog;
-    private final LongConsumer minHeightCheck;
+    private final FreshnessCheck freshnessCheck;
     private final Map<RouteWorker, JobQueue> workers = new EnumMap<>(RouteWorker.class);
     private final Map<String, JobQueue> workersByProvider = new HashMap<>();
 
@@ -66,12 +66,11 @@ final class Dispatcher {
         }
     }
 
-    /** @param minHeightCheck throws an {@link HttpProblem} if the node has not reached a height */
     Dispatcher(
             RouteTable routes,
             RequestAuthorizer authorizer,
             WorkBudgets budgets,
-            LongConsumer minHeightCheck,
+            FreshnessCheck freshnessCheck,
             NodeRuntime runtime) {
         this.routes = routes;
         this.authorizer = authorizer;
@@ -79,7 +78,7 @@ final class Dispatcher {
         this.budgets = budgets;
         this.charges = new RequestCharges(budgets);
         this.errorLog = ThrottledLogger.of(Dispatcher.class).in(SystemRuntime.logScopeOf(runtime));
-        this.minHeightCheck = minHeightCheck;
+        this.freshnessCheck = freshnessCheck;
         workers.put(RouteWorker.INLINE, new FairWorker("bodies", runtime, budgets)); // only for large bodies
         workers.put(RouteWorker.BLOCKS, new FairWorker("blocks", runtime, budgets));
         workers.put(RouteWorker.QUERIES, new FairWorker("queries", runtime, budgets));
@@ -230,7 +229,7 @@ final class Dispatcher {
     private CompletableFuture<? extends GatewayReply> handle(AdmittedRequest admitted) {
         try {
             requireBudget(admitted); // check again: the payer's earlier requests have been charged by now
-            minHeightCheck.accept(numberInHeader(admitted, MIN_HEIGHT_HEADER));
+            freshnessCheck.require(numberInHeader(admitted, MIN_HEIGHT_HEADER), requiresSync(admitted));
             return admitted.route().handler().handle(admitted.request());
         } catch (Exception e) {
             HttpProblem problem = problemOf(e);
@@ -239,6 +238,15 @@ final class Dispatcher {
             }
             throw problem;
         }
+    }
+
+    private static boolean requiresSync(AdmittedRequest admitted) {
+        String value = admitted.request()
+                .head()
+                .headers()
+                .find(WireCodec.REQUIRE_SYNC_HEADER)
+                .orElse("false");
+        return !value.equalsIgnoreCase("false");
     }
 
     /** Zero if the header is absent. */

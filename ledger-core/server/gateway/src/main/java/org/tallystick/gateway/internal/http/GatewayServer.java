@@ -14,7 +14,6 @@ import org.tallystick.gateway.internal.access.ReaderAuthorizer;
 import org.tallystick.gateway.internal.openapi.OpenApiRoute;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
-import org.tallystick.gateway.internal.response.ChainPosition;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.routes.ApplicationRoute;
 import org.tallystick.gateway.internal.routes.AttachmentRoutes;
@@ -86,8 +85,7 @@ final class GatewayServer implements HiddenLedgerFilter.HiddenLedger {
                 new CorsPolicy(settings.origins(), groups),
                 new SizeLimits(() -> ledger.config().parameters().maxTransactionBytes(), hasApplication, groups),
                 budgets,
-                new Dispatcher(
-                        table, authorizer, budgets, height -> ChainPosition.requireHeight(ledger, height), runtime),
+                new Dispatcher(table, authorizer, budgets, FreshnessCheck.of(ledger, runtime::nanoTime), runtime),
                 Optional.of(feed));
         this.isHidden = !settings.isAnnounced()
                 && settings.publicScopes().isEmpty()

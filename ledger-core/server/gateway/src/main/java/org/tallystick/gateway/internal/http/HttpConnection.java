@@ -320,8 +320,14 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         if (problem.status() == HttpStatus.TOO_MANY_REQUESTS || !site.budgets().allows(payer)) {
             writeDelayed(response);
         } else {
-            write(response);
+            write(response, mayStayOpen() && !isBetterServedElsewhere(problem));
         }
+    }
+
+    /** A TCP load balancer chooses another node only for a new connection. */
+    private static boolean isBetterServedElsewhere(HttpProblem problem) {
+        return problem.reason().equals(ProblemType.BEHIND.name())
+                || problem.reason().equals(ProblemType.OUT_OF_SYNC.name());
     }
 
     private void startStream(IncomingRequest incoming, EventStream stream) {
@@ -402,7 +408,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
     }
 
     private void write(GatewayResponse response) {
-        boolean staysOpen = mayStayOpen();
+        write(response, mayStayOpen());
+    }
+
+    private void write(GatewayResponse response, boolean staysOpen) {
         enter(ConnectionStage.WRITING);
         writer.write(head, response, staysOpen, () -> onWritten(staysOpen));
     }

@@ -2,7 +2,6 @@ package org.tallystick.gateway.internal.http;
 
 import java.util.List;
 import java.util.Set;
-import java.util.function.LongConsumer;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.gateway.internal.access.HiddenLedgerFilter;
 import org.tallystick.gateway.internal.response.HttpProblem;
@@ -17,9 +16,6 @@ import org.tallystick.spi.runtime.NodeRuntime;
  * Thread-safe.
  */
 final class PortSites {
-    /** These sites have no blocks, so none of them is behind. */
-    private static final LongConsumer NEVER_BEHIND = minHeight -> {};
-
     private final HiddenLedgerFilter hiddenLedgerFilter;
     private final GatewaySite root;
     private final GatewaySite fallback;
@@ -38,11 +34,13 @@ final class PortSites {
         this.root = GatewaySite.ofPort(
                 new CorsPolicy(Set.of(), List.of()),
                 budgets,
-                new Dispatcher(own, routes, budgets, NEVER_BEHIND, runtime));
+                new Dispatcher(own, routes, budgets, FreshnessCheck.NONE, runtime));
 
         RouteTable onlyFiles = new RouteTable(List.of(), pageFiles, hiddenLedgerFilter::rejectionOf);
         this.fallback = GatewaySite.ofPort(
-                CorsPolicy.ALL_SITES, budgets, new Dispatcher(onlyFiles, routes, budgets, NEVER_BEHIND, runtime));
+                CorsPolicy.ALL_SITES,
+                budgets,
+                new Dispatcher(onlyFiles, routes, budgets, FreshnessCheck.NONE, runtime));
     }
 
     private static HttpProblem noSuchPath() {

@@ -81,6 +81,13 @@ public final class HttpProblem extends RuntimeException {
         return problem;
     }
 
+    /** A refusal that does not decide whether an earlier submission has run. A client that made none may treat it as a rejection. */
+    public static HttpProblem outcomeUnknown(Rejection refusal, String detail) {
+        HttpProblem problem = new HttpProblem(ProblemType.OUTCOME_UNKNOWN, detail);
+        problem.values = Optional.of(Map.of("refusal", refusal.reason().name()));
+        return problem;
+    }
+
     /** @param what completes the sentence "this node has no" */
     public static HttpProblem notFound(String what) {
         return new HttpProblem(ProblemType.NOT_FOUND, "this node has no " + what);

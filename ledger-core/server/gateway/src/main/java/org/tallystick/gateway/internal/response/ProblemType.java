@@ -158,6 +158,16 @@ public enum ProblemType {
      */
     DROPPED(HttpStatus.CONFLICT),
     /**
+     * The node has refused the transaction, and cannot tell whether an earlier submission of it has run.
+     * {@code values.refusal} is the reason for the refusal.
+     *
+     * <p>Retry: at a node that has all blocks.
+     *
+     * <p>Remedy: If this was its first submission, treat it as that rejection. Otherwise repeat the call only with its
+     * idempotency key.
+     */
+    OUTCOME_UNKNOWN(HttpStatus.CONFLICT),
+    /**
      * This node is not a custodian of the attachment's class.
      *
      * <p>Retry: no.
@@ -269,6 +279,14 @@ public enum ProblemType {
      * <p>Remedy: Wait, or use another gateway. If it persists, the ledger was restored and has lost that block.
      */
     BEHIND(HttpStatus.SERVICE_UNAVAILABLE),
+    /**
+     * The request has the header {@code Ledger-Require-Sync}, and the node is cut off, catching up or has failed.
+     *
+     * <p>Retry: yes.
+     *
+     * <p>Remedy: Use another gateway, or allow stale reads. The node's health has the cause.
+     */
+    OUT_OF_SYNC(HttpStatus.SERVICE_UNAVAILABLE),
     /**
      * The node is closing.
      *

@@ -47,6 +47,9 @@ public final class SubmitRoute {
     /** Large enough for the JSON of an emergency stop or a vote. */
     private static final int MAX_URGENT_BYTES = 8 << 10;
 
+    /** The proof of an old receipt may need a read of its whole block. */
+    private static final double REPLAY_PROOF_MILLIS = 10;
+
     private static final String ENCODED_PATH = EncodedRoutes.PREFIX + "transactions";
     private static final int HEX_DIGITS_PER_BYTE = 2;
     private static final String SPONSOR_SIGNATURES = "sponsorSignatures";
@@ -57,6 +60,7 @@ public final class SubmitRoute {
     private final WorkBudgets budgets;
     private final ReaderAuthorizer authorizer;
     private final DocumentMapper documents;
+    private final ReceiptProofs proofs;
     /**
      * Waiting requests, by the hash of the signed transaction. An entry is removed when its request ends, regardless of the
      * transaction's outcome, so there is at most one per connection slot.
@@ -77,6 +81,7 @@ public final class SubmitRoute {
         this.budgets = budgets;
         this.authorizer = authorizer;
         this.documents = new DocumentMapper(ledger);
+        this.proofs = new ReceiptProofs(ledger);
     }
 
     public List<Route> routes() {
@@ -111,6 +116,7 @@ public final class SubmitRoute {
         return Route.post(ENCODED_PATH)
                 .id("submitEncoded")
                 .summary("For the Java client: submits an encoded transaction and waits until it is final")
+                .query(WireCodec.TRUSTED_EPOCH)
                 .accepts(byte[].class)
                 .access(RouteAccess.CLIENT)
                 .mayBeUrgentUpTo(MAX_URGENT_BYTES)
@@ -125,6 +131,7 @@ public final class SubmitRoute {
         return Route.post(EncodedRoutes.PREFIX + "submissions")
                 .id("submitEncodedShared")
                 .summary("For the Java client: submits several encoded transactions, and streams the response to each")
+                .query(WireCodec.TRUSTED_EPOCH)
                 .accepts(byte[].class)
                 .access(RouteAccess.CLIENT)
                 .on(RouteWorker.INLINE)
@@ -212,6 +219,8 @@ public final class SubmitRoute {
             EncodedTransaction signed, AuthorizedRequest request, boolean isEncoded) {
         Hash id = signed.id();
         Hash leaf = signed.leaf();
+        Optional<Long> trustedEpoch =
+                isEncoded ? request.parameters().number(WireCodec.TRUSTED_EPOCH, 0, Long.MAX_VALUE) : Optional.empty();
         RequestProgress progress = request.progress();
         Waiter waiter =
                 new Waiter(progress, signed.transaction().body(), ledger.head().height());
@@ -226,24 +235,46 @@ public final class SubmitRoute {
         progress.setTransaction(id);
         // The node retains this callback until the transaction completes, so it captures only hashes.
         return ledger.relayForOutcome(signed.transaction(), request.payer().nameAtNode())
-                .thenApply(result -> toResponse(id, leaf, result, isEncoded));
+                .thenCompose(result -> respond(id, leaf, result, isEncoded, trustedEpoch));
     }
 
-    private GatewayResponse toResponse(Hash id, Hash leaf, SubmitResult result, boolean isEncoded) {
+    private CompletableFuture<GatewayResponse> respond(
+            Hash id, Hash leaf, SubmitResult result, boolean isEncoded, Optional<Long> trustedEpoch) {
         Waiter waiter = waitersByLeaf.get(leaf);
         if (waiter == null) {
             throw HttpProblem.clientDisconnected();
         } else if (result instanceof SubmitResult.Final done) {
-            boolean isFirst = waiter.equals(firstWaitersById.get(id));
-            waiter.progress().setMadeFinal(isFirst && done.receipt().height() > waiter.headHeight());
+            boolean isReplay = done.receipt().height() <= waiter.headHeight();
+            waiter.progress().setMadeFinal(waiter.equals(firstWaitersById.get(id)) && !isReplay);
+            if (trustedEpoch.isPresent()) {
+                if (isReplay) {
+                    budgets.charge(waiter.progress().payer(), REPLAY_PROOF_MILLIS);
+                }
+                return proven(done, trustedEpoch.get());
+            }
         }
-        if (isEncoded) {
-            return encoded(result);
-        } else if (result instanceof SubmitResult.Rejected rejected) {
+        return CompletableFuture.completedFuture(isEncoded ? encoded(result) : toJson(id, waiter, result));
+    }
+
+    /** Without a proof the receipt is sent alone, and the client asks again. */
+    private CompletableFuture<GatewayResponse> proven(SubmitResult.Final done, long trustedEpoch) {
+        return proofs.prove(done.receipt(), trustedEpoch)
+                .thenApply(proof -> proof.isEmpty()
+                        ? encoded(done)
+                        : GatewayResponse.ok(
+                                MediaTypes.BINARY,
+                                EncodedRoutes.body(ledger, out -> WireCodec.writeProvenReceipt(proof.get(), out))));
+    }
+
+    private GatewayResponse toJson(Hash id, Waiter waiter, SubmitResult result) {
+        if (result instanceof SubmitResult.Rejected rejected) {
             throw problemOf(rejected.rejection());
         } else if (result instanceof SubmitResult.Dropped dropped) {
             throw new HttpProblem(ProblemType.DROPPED, dropped.reason());
         } else if (result instanceof SubmitResult.Indeterminate unknown) {
+            if (unknown.refusal().isPresent()) {
+                throw HttpProblem.outcomeUnknown(unknown.refusal().get(), unknown.reason());
+            }
             return indeterminate(id, unknown.reason());
         }
         Receipt receipt = result.receiptOrThrow();

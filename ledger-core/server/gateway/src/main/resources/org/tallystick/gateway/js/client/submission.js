@@ -203,7 +203,8 @@ export async function submitUntilFinal(connection, transaction, { isNew }) {
       const isFinal = Boolean(problem.id);
       const isRejection = !isTransient(problem);
       if (isFinal || (isRejection && isFirstAttempt)) {
-        throw isFinal ? problem : Object.assign(problem, { outcome: 'rejected' });
+        const reason = problem.values?.refusal ?? problem.reason; // the node cannot know that the transaction is new
+        throw isFinal ? problem : Object.assign(problem, { outcome: 'rejected', reason });
       }
       if (isRejection) {
         rejection = problem;

@@ -61,7 +61,7 @@ class DispatcherTest {
                     CacheShares.ofDedicatedPort(),
                     SignatureProvider.PORTABLE.verifier()), // no test signs in
             budgets,
-            minHeight -> {
+            (minHeight, requiresSync) -> {
                 if (minHeight > HEAD_HEIGHT) {
                     throw ChainPosition.behind("this node", HEAD_HEIGHT, minHeight);
                 }

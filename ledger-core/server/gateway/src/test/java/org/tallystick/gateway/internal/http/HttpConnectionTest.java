@@ -92,7 +92,7 @@ class HttpConnectionTest {
                         false,
                         List.of(new RouteGroup("/relay", List.of(), 36 << 10, true, List.of(), true))),
                 budgets,
-                new Dispatcher(table, readers, budgets, minHeight -> {}, runtime),
+                new Dispatcher(table, readers, budgets, FreshnessCheck.NONE, runtime),
                 Optional.empty());
         HeadReader heads = new HeadReader(new TrustedProxies(List.of()));
         return new ConnectionServices(

@@ -1,0 +1,306 @@
+package org.tallystick.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.tallystick.fixtures.Town.FAMILY;
+
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.BlockRef;
+import org.tallystick.api.ChainCursor;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.ProofRequest;
+import org.tallystick.api.ProofResult;
+import org.tallystick.api.Rejection;
+import org.tallystick.api.Retention;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.api.TransactionStatus;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.fixtures.Grants;
+import org.tallystick.fixtures.Town;
+import org.tallystick.internal.remote.WireCodec;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Receipt;
+import org.tallystick.model.SignedTransaction;
+import org.tallystick.node.cluster.LocalCluster;
+import org.tallystick.proof.Claim;
+import org.tallystick.proof.Proof;
+import org.tallystick.testkit.node.NoTransport;
+
+/** Outcomes hold against a lying gateway, and reads do not come from a node that knows it is stale. */
+class RemoteGuaranteesTest extends RemoteFixture {
+    private static final ProofRequest OF_A_VALUE = ProofRequest.value(TokenContract.ID, Bytes.utf8("key"));
+
+    /** Responds without letting the gateway see the request. */
+    private void lie(FaultyProxy.ProxiedRequest request, BlockRef head, Consumer<CanonicalWriter> content)
+            throws IOException {
+        request.respond(200, WireCodec.encode(out -> {
+            WireCodec.write(new WireCodec.Envelope(node.chainId(), head, 0), out);
+            content.accept(out);
+        }));
+    }
+
+    private static Receipt withId(Receipt real, Hash id) {
+        return new Receipt(
+                id, real.height(), real.index(), real.outcome(), real.resourcesUsed(), real.events(), real.salt());
+    }
+
+    @Test
+    void aForgedReceiptIsNeverASuccess() throws IOException {
+        openPublic();
+        Receipt real = node.account(FAMILY).call(grant(0)).join().receipt();
+        Proof genuine =
+                node.prove(ProofRequest.receipt(real.transactionId())).join().resultOrThrow();
+        FaultyProxy liar = proxy(first);
+
+        for (boolean withProof : List.of(false, true)) {
+            liar.on("transactions", request -> {
+                Receipt forged = withId(
+                        real,
+                        TransactionCodec.id(
+                                TransactionCodec.decode(request.body()).body()));
+                Proof proof = new Proof(
+                        genuine.steps(),
+                        genuine.attested(),
+                        genuine.certificate(),
+                        genuine.ancestor(),
+                        List.of(new Claim.Ended(forged, List.of())));
+                lie(request, node.head(), out -> {
+                    if (withProof) {
+                        WireCodec.writeProvenReceipt(proof, out);
+                    } else {
+                        WireCodec.write(new SubmitResult.Final(forged), out);
+                    }
+                });
+            });
+            List<Long> before = executed(node);
+            SubmitResult alone = keep(builder(liar.uri())
+                            .timeout(Duration.ofSeconds(3))
+                            .connect())
+                    .account(FAMILY)
+                    .withValidity(Duration.ofSeconds(1))
+                    .callForOutcome(grant(9))
+                    .join()
+                    .submitted();
+            assertThat(alone).isInstanceOf(SubmitResult.Indeterminate.class);
+            assertThat(executed(node)).isEqualTo(before);
+
+            connect(liar.uri(), second.uri())
+                    .account(FAMILY)
+                    .call(grant(before.size()))
+                    .join();
+        }
+        assertThat(executed(node)).isEqualTo(range(0, 3));
+    }
+
+    @Test
+    void aVerifiedWriteNeedsNoOtherRequestOrScope() throws IOException {
+        first.publicScope("client");
+        open(Town.node(directory));
+        FaultyProxy proxy = proxy(first);
+
+        assertThat(resultsOf(callInParallel(connect(proxy.uri()), 0, 100))).isEqualTo(range(0, 100));
+        assertThat(proxy.paths).noneMatch(path -> path.contains("proofs"));
+    }
+
+    @Test
+    void theRefusalOfAnUntrustedGatewayIsIndeterminateBecauseItCanStillSubmit() throws Exception {
+        openPublic();
+        FaultyProxy liar = proxy(first);
+        Rejection lie = new Rejection(Rejection.Reason.NOT_ADMITTED, "a lie");
+        CompletableFuture<Bytes> withheld = new CompletableFuture<>();
+        liar.on("transactions", request -> {
+            withheld.complete(request.body());
+            lie(request, node.head(), out -> WireCodec.write(new SubmitResult.Rejected(lie), out));
+        });
+
+        SubmitResult result = connect(liar.uri())
+                .account(FAMILY)
+                .callForOutcome(grant(0))
+                .join()
+                .submitted();
+        SubmitResult trusting = keep(builder(liar.uri()).trustGateways().connect())
+                .account(FAMILY)
+                .callForOutcome(grant(1))
+                .join()
+                .submitted();
+        node.submit(TransactionCodec.decode(withheld.join())).join();
+
+        assertThat(result).isInstanceOf(SubmitResult.Indeterminate.class);
+        assertThat(result.refusal()).contains(lie);
+        assertThat(trusting).isEqualTo(new SubmitResult.Rejected(lie));
+        assertThat(executed(node)).containsExactly(0L);
+    }
+
+    @Test
+    void aTransactionWhoseBlockIsPrunedIsNotReportedAsRejected() {
+        first.publicScope("");
+        open(Town.node(directory).retention(Retention.ofBlocks(256)));
+        ContractCodec codec = new Grants().codec();
+        SignedTransaction transaction = node.account(FAMILY)
+                .withValidity(Duration.ofMinutes(30))
+                .signTransaction(codec.id(), codec.encode(grant(0)))
+                .join();
+        node.submit(transaction).join();
+        Hash id = TransactionCodec.id(transaction.body());
+        for (long order = 1; order < 2_000 && node.status(id).join() instanceof TransactionStatus.Final; order++) {
+            node.account(Town.MUNICIPALITY)
+                    .callForOutcome(new Grants.Withdraw(-order))
+                    .join();
+        }
+
+        RemoteLedger trusting = keep(builder(first.uri()).trustGateways().connect());
+        assertThat(List.of(node, trusting)).allSatisfy(client -> {
+            SubmitResult again = client.submitForOutcome(transaction).join();
+            assertThat(again).isInstanceOf(SubmitResult.Indeterminate.class);
+            assertThat(again.refusal().map(Rejection::reason)).contains(Rejection.Reason.SEQUENCE_USED);
+        });
+    }
+
+    @Test
+    void aNewClientDoesNotAcceptAReplayedProof() throws IOException {
+        openPublic();
+        Town.call(node, grant(0));
+        BlockRef oldHead = node.head();
+        ProofResult old = node.prove(OF_A_VALUE).join();
+        Town.call(node, grant(1));
+        WireCodec.LedgerDescription ledger = new WireCodec.LedgerDescription(node.genesis(), node.config(), List.of());
+        FaultyProxy liar = proxy(first);
+        liar.on("ledger", request -> lie(request, oldHead, out -> WireCodec.write(ledger, out)));
+        liar.on("proofs", request -> lie(request, oldHead, out -> WireCodec.write(old, out)));
+
+        assertThat(connect(liar.uri()).proveAndVerify(OF_A_VALUE).join().subject())
+                .as("with no other gateway, the replay cannot be noticed")
+                .isEqualTo(oldHead.hash());
+        assertThat(connect(liar.uri(), second.uri())
+                        .proveAndVerify(OF_A_VALUE)
+                        .join()
+                        .subject())
+                .isEqualTo(node.head().hash());
+    }
+
+    @Test
+    void readsLeaveANodeThatIsCutOff() {
+        LocalCluster cluster = keep(LocalCluster.in(directory.resolve("cluster"))
+                .validators(4)
+                .contract(new Grants())
+                .create());
+        Ledger cutOff =
+                cluster.start(3, builder -> builder.transport(new NoTransport()).service(first.publicScope("")));
+        node = cluster.start(0, builder -> builder.service(second.publicScope("")));
+        cluster.start(1);
+        cluster.start(2);
+        cluster.awaitRunning(0, 1, 2);
+        assertThat(cutOff.health().isRunning()).isFalse();
+        RemoteLedger reader = connect(first.uri(), second.uri());
+        RemoteLedger stale = keep(builder(first.uri()).allowStaleReads().connect());
+        RemoteLedger preferring =
+                keep(builder(first.uri(), second.uri()).allowStaleReads().connect());
+        RemoteLedger strict =
+                keep(builder(first.uri()).timeout(Duration.ofSeconds(3)).connect());
+
+        node.account(FAMILY).call(grant(0)).join();
+
+        assertThat(reader.query(new Grants.Find(0)).join()).isPresent();
+        assertThat(preferring.query(new Grants.Find(0)).join()).isPresent();
+        assertThat(stale.query(new Grants.Find(0)).join()).isEmpty();
+        Awaitility.await() // on a busy machine, the last attempt can reach the short timeout
+                .atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(refusalOf(strict.query(new Grants.Find(0))::join))
+                        .hasMessageContainingAll("OUT_OF_SYNC", "allowStaleReads"));
+    }
+
+    @Test
+    void oneLaggingNodeBehindALoadBalancerCausesNoPause() throws IOException {
+        openPublic();
+        FaultyProxy balancer = proxy(first);
+        AtomicInteger requests = new AtomicInteger();
+        balancer.on("head", request -> {
+            if (requests.incrementAndGet() % 2 == 0) {
+                request.pass();
+            } else {
+                request.header("retry-after", "60");
+                request.respond(503, Bytes.utf8("{\"reason\":\"BEHIND\"}"));
+            }
+        });
+        RemoteLedger client =
+                keep(builder(balancer.uri()).timeout(Duration.ofSeconds(50)).connect());
+
+        for (int i = 0; i < 20; i++) {
+            assertThat(client.latestBlock().join()).isEqualTo(node.head());
+        }
+    }
+
+    @Test
+    void anExhaustedQuotaDelaysOnlyItsOwnRequest() throws IOException {
+        openPublic();
+        FaultyProxy proxy = proxy(first);
+        proxy.on("head", request -> {
+            request.header("retry-after", "60");
+            request.respond(429, Bytes.utf8("{\"reason\":\"TOO_MANY_REQUESTS\"}"));
+        });
+        RemoteLedger client =
+                keep(builder(proxy.uri()).timeout(Duration.ofSeconds(50)).connect());
+        CompletableFuture<BlockRef> limited = client.latestBlock();
+
+        for (long order = 0; order < 3; order++) {
+            client.account(FAMILY).call(grant(order)).join();
+            assertThat(client.query(new Grants.Find(order)).join()).isPresent();
+        }
+        assertThat(limited).isNotDone();
+        assertThat(proxy.paths).containsOnlyOnce("head");
+    }
+
+    @Test
+    void customHeadersReachOnlyTheirGatewayWithEveryRequest() throws IOException {
+        openPublic();
+        FaultyProxy keyed = proxy(first);
+        FaultyProxy other = proxy(second);
+        Set<String> seen = ConcurrentHashMap.newKeySet();
+        for (FaultyProxy proxy : List.of(keyed, other)) {
+            proxy.on("", request -> {
+                String key = request.exchange.getRequestHeaders().getFirst("X-Api-Key");
+                seen.add((proxy.equals(keyed) ? "keyed " : "other ") + key);
+                request.pass();
+            });
+        }
+        RemoteLedger client = keep(builder(keyed.uri(), other.uri())
+                .headers(gateway ->
+                        gateway.getPort() == keyed.uri().getPort() ? Map.of("X-Api-Key", "secret") : Map.of())
+                .connect());
+        CompletableFuture<Object> event = new CompletableFuture<>();
+
+        keep(client.subscribe(Grants.Given.class, ChainCursor.START, event::complete));
+        resultsOf(callInParallel(client, 0, 20));
+        client.proveAndVerify(OF_A_VALUE).join();
+        event.join();
+
+        assertThat(seen).containsExactlyInAnyOrder("keyed secret", "other null");
+    }
+
+    @Test
+    void aHeaderThatTheClientSetsIsRefusedWithoutShowingItsValue() {
+        openPublic();
+        URI address = first.uri();
+        for (String name : List.of("Ledger-Min-Height", "Host", "Content-Type", "Authorization", "bad name")) {
+            assertThatIllegalArgumentException()
+                    .isThrownBy(builder(address).signIn(FAMILY).headers(Map.of(name, "secret"))::connect)
+                    .withMessageContaining(name)
+                    .withMessageNotContaining("secret");
+        }
+    }
+}
