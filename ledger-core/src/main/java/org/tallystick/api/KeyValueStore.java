@@ -12,6 +12,7 @@ import org.tallystick.contract.store.KeyValueContract.KeyChanged;
 import org.tallystick.contract.store.KeyValueContract.VersionMismatch;
 import org.tallystick.contract.store.StoreRecords;
 import org.tallystick.contract.store.WriteAccess;
+import org.tallystick.internal.contract.StoreListener;
 import org.tallystick.internal.text.TextBounds;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -173,11 +174,11 @@ public final class KeyValueStore {
     public EventSubscription subscribe(String prefix, ChainCursor from, Consumer<FinalEvent<KeyChanged>> listener) {
         Objects.requireNonNull(prefix, "prefix");
         Objects.requireNonNull(listener, "listener");
-        return ledger.subscribe(KeyChanged.class, from, change -> {
+        return ledger.subscribe(KeyChanged.class, from, new StoreListener<>(name, prefix, change -> {
             if (change.event().store().equals(name) && change.event().key().startsWith(prefix)) {
                 listener.accept(change);
             }
-        });
+        }));
     }
 
     /**

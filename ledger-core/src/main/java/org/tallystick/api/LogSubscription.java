@@ -7,6 +7,7 @@ import org.tallystick.contract.store.LogContract;
 import org.tallystick.contract.store.LogContract.Appended;
 import org.tallystick.contract.store.LogEntry;
 import org.tallystick.contract.store.StoreRecords;
+import org.tallystick.internal.contract.StoreListener;
 import org.tallystick.model.LedgerException;
 
 /**
@@ -69,8 +70,10 @@ final class LogSubscription implements Subscription {
             return;
         }
         BlockRef block = backlog.block();
-        Subscription events =
-                ledger.subscribe(Appended.class, ChainCursor.after(block.height(), block.hash()), this::onAppended);
+        Subscription events = ledger.subscribe(
+                Appended.class,
+                ChainCursor.after(block.height(), block.hash()),
+                new StoreListener<>(log.name(), "", this::onAppended));
         events.ended().thenRun(() -> ended.complete(null)).exceptionally(this::fail);
         closed.thenRun(events::close).exceptionally(this::fail);
     }

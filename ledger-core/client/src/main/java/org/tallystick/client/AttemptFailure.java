@@ -26,6 +26,8 @@ final class AttemptFailure extends Exception {
 
     static final String BEHIND = "BEHIND";
     static final String OUT_OF_SYNC = "OUT_OF_SYNC";
+    static final String LOST_HISTORY = "LOST_HISTORY";
+    static final String PRUNED = "PRUNED";
 
     private static final long serialVersionUID = 1L;
 
@@ -68,6 +70,12 @@ final class AttemptFailure extends Exception {
 
     static AttemptFailure invalid(String detail) {
         return new AttemptFailure(Kind.FAULTY, "INVALID_RESPONSE", detail, 0, true, Duration.ZERO);
+    }
+
+    /** A stream has shown that its gateway would refuse a position. */
+    static AttemptFailure lostHistory(long height) {
+        String detail = "it has another block at height " + height;
+        return new AttemptFailure(Kind.REFUSED, LOST_HISTORY, detail, 0, true, Duration.ZERO);
     }
 
     static AttemptFailure wrongChain(Hash actual, Hash expected) {
@@ -122,6 +130,11 @@ final class AttemptFailure extends Exception {
     /** Whether a proxy has responded, as one without a backend does, and has not asked for credentials. */
     boolean isProxyOutage() {
         return reason.equals(reasonOfProxy(status)) && status != 401 && status != 403;
+    }
+
+    /** Whether a working gateway or proxy has applied a limit. */
+    boolean isQuotaExhausted() {
+        return status == 429 || reason.equals("BUSY");
     }
 
     /** Returns the same failure as one that is retried. */

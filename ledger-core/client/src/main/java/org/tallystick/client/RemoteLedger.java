@@ -13,7 +13,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -87,6 +89,8 @@ public final class RemoteLedger implements LedgerClient {
     private final ContractCodecs codecs;
     private final RemoteProofs proofs;
     private final RemoteSigningBackend signing;
+    private final Map<Object, SubscriptionGroup<?>> subscriptions = new ConcurrentHashMap<>();
+    private final AtomicLong queuedEventBytes = new AtomicLong();
 
     private RemoteLedger(GatewaySession session) {
         this.session = session;
@@ -274,7 +278,7 @@ public final class RemoteLedger implements LedgerClient {
     /**
      * {@inheritDoc}
      *
-     * <p>The subscription outlasts any outage of the gateways. If those that respond lack its position for ten timeouts, it ends
+     * <p>Subscriptions to one type of event share a connection. A subscription outlasts any outage of the gateways. If those that respond lack its position for ten timeouts, it ends
      * with a retryable {@link GatewayException}. Without the right to read the whole ledger, an event's receipt has
      * only the transaction id, its place in the chain, and that event.
      */
@@ -284,11 +288,11 @@ public final class RemoteLedger implements LedgerClient {
         if (session.isClosed()) {
             throw new LedgerClosedException();
         }
-        RemoteSubscription.EventDecoder<E> decoder =
-                event -> type.cast(codecs.codec(type).event(event));
-        Optional<String> name = Optional.of(type.getSimpleName());
-        return new RemoteSubscription<>(session, codecs, codecs.codec(type).id(), name, decoder, from, listener)
-                .start();
+        EventDecoder.Selection<E> selection = new EventDecoder.Selection<>(
+                codecs.codec(type).id(),
+                Optional.of(type.getSimpleName()),
+                event -> type.cast(codecs.codec(type).event(event)));
+        return groupFor(type, selection).subscribe(from, listener);
     }
 
     /**
@@ -304,9 +308,18 @@ public final class RemoteLedger implements LedgerClient {
             throw new LedgerClosedException();
         }
         schemaOf(contract);
-        RemoteSubscription.EventDecoder<DecodedEvent> decoder =
-                event -> new DecodedEvent(schemaOf(contract).event(event));
-        return new RemoteSubscription<>(session, codecs, contract, Optional.empty(), decoder, from, listener).start();
+        EventDecoder.Selection<DecodedEvent> selection = new EventDecoder.Selection<>(
+                contract,
+                Optional.empty(),
+                event -> new DecodedEvent(schemaOf(contract).event(event)));
+        return groupFor(contract, selection).subscribe(from, listener);
+    }
+
+    /** @param key the class of an event, or the id of a contract */
+    @SuppressWarnings("unchecked") // the key determines the type of the events
+    private <E extends Event> SubscriptionGroup<E> groupFor(Object key, EventDecoder.Selection<E> selection) {
+        return (SubscriptionGroup<E>) subscriptions.computeIfAbsent(
+                key, unused -> new SubscriptionGroup<>(session, codecs, selection, queuedEventBytes));
     }
 
     private SchemaDecoder schemaOf(ContractId contract) {

@@ -18,6 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
@@ -35,6 +36,7 @@ final class FaultyProxy implements AutoCloseable {
     private final HttpServer server;
     private final Map<String, Fault> faults = new ConcurrentHashMap<>();
     final List<String> paths = new CopyOnWriteArrayList<>();
+    final AtomicLong bytesPassed = new AtomicLong();
     volatile URI target;
 
     /** Handles a request in place of the gateway. Returning without a response closes the connection. */
@@ -131,6 +133,7 @@ final class FaultyProxy implements AutoCloseable {
                 byte[] buffer = new byte[4_096];
                 long left = maxBytes;
                 for (int count = in.read(buffer); count >= 0 && left > 0; count = left > 0 ? in.read(buffer) : -1) {
+                    bytesPassed.addAndGet(Math.min(count, left));
                     exchange.getResponseBody().write(buffer, 0, (int) Math.min(count, left));
                     exchange.getResponseBody().flush();
                     left -= count;

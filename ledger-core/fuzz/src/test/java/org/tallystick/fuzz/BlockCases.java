@@ -29,6 +29,7 @@ import org.tallystick.internal.codec.EncodedReceipts;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.codec.ReceiptCodec;
 import org.tallystick.internal.remote.SharedRequestCodec;
+import org.tallystick.internal.remote.SubjectFilter;
 import org.tallystick.internal.remote.WireCodec;
 import org.tallystick.internal.sync.SnapshotCases;
 import org.tallystick.model.Bytes;
@@ -138,6 +139,7 @@ final class BlockCases {
                         out -> WireCodec.write(new SubmitResult.Final(receipt), out),
                         in -> WireCodec.readSubmitAnswer(in, id)),
                 sharedResponse(),
+                subjectFilter(),
                 response(
                         "status",
                         out -> WireCodec.write(new TransactionStatus.Dropped("expired"), out),
@@ -154,6 +156,14 @@ final class BlockCases {
                         "history",
                         out -> WireCodec.write(new WireCodec.HistoryAnswer(Optional.of(page), false, ""), out),
                         WireCodec::readHistoryAnswer));
+    }
+
+    private static FuzzCase subjectFilter() {
+        Bytes seed = SubjectFilter.of(List.of("prices ", "stock a/")).encode();
+        return FuzzCase.of(
+                "subject filter",
+                List.of(seed),
+                input -> SubjectFilter.decode(input).passes("stock a/1"));
     }
 
     private static FuzzCase sharedResponse() {

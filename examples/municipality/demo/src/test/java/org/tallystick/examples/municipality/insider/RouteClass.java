@@ -27,9 +27,9 @@ enum RouteClass {
     CONTRACT(
             "GET /v1/contracts/[^/]+/(rows|history)/[^/]+",
             "(GET /v1/contracts/[^/]+/history|POST /v1/encoded/history/[^/]+)/[^/]+/value",
-            "GET /v1/(proofs/state|proofs/rows|encoded/events)/[^/]+/[^/]+",
+            "GET /v1/(proofs/state|proofs/rows)/[^/]+/[^/]+",
             "GET /v1/streams/(events|rows)",
-            "POST /v1/(contracts/[^/]+/queries|encoded/queries/[^/]+|encoded/history/[^/]+)/[^/]+",
+            "POST /v1/(contracts/[^/]+/queries|encoded/(queries|history|events)/[^/]+)/[^/]+",
             "POST /v1/encoded/(proofs|query-proofs)"),
     /** The entries of the contract {@code log}, which the town does not use. */
     LOG("GET /v1/proofs/entries/[^/]+"),
@@ -40,7 +40,8 @@ enum RouteClass {
     /** Data of any contract. */
     LEDGER(
             "GET /(metrics|v1/me|v1/accounts/[^/]+|v1/proposals/[^/]+/preview|v1/proofs/erasures/[^/]+)",
-            "GET /v1/(attachments/.+|encoded/receipts/[^/]+/[^/]+)");
+            "GET /v1/attachments/.+",
+            "POST /v1/encoded/receipts/[^/]+/[^/]+");
 
     @SuppressWarnings("ImmutableEnumChecker") // the list is immutable
     private final List<String> patterns;

@@ -20,13 +20,15 @@ record BlockMessages(Hash parent, Hash hash, List<Optional<StreamMessage>> messa
     private static final long OVERHEAD_BYTES_PER_MESSAGE = 100;
 
     /** The JSON of a message, and the names by which clients filter. A block has empty names. */
-    record StreamMessage(String contract, String name, String json) {
+    record StreamMessage(String contract, String name, List<String> subjects, String json) {
+        private static final List<String> EMPTY_SUBJECT = List.of("");
+
         static StreamMessage of(RowDocument row) {
-            return new StreamMessage(row.contract(), row.name(), ResponseJson.text(row));
+            return new StreamMessage(row.contract(), row.name(), EMPTY_SUBJECT, ResponseJson.text(row));
         }
 
         static StreamMessage of(BlockLine block) {
-            return new StreamMessage("", "", ResponseJson.text(block));
+            return new StreamMessage("", "", EMPTY_SUBJECT, ResponseJson.text(block));
         }
     }
 
@@ -34,7 +36,8 @@ record BlockMessages(Hash parent, Hash hash, List<Optional<StreamMessage>> messa
     long estimatedBytes() {
         long text = messages.stream()
                 .flatMap(Optional::stream)
-                .mapToLong(message -> message.json().length())
+                .mapToLong(message -> message.json().length()
+                        + message.subjects().stream().mapToInt(String::length).sum())
                 .sum();
         return OVERHEAD_BYTES_PER_BLOCK + OVERHEAD_BYTES_PER_MESSAGE * messages.size() + text;
     }

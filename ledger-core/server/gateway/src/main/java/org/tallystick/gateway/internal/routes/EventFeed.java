@@ -128,6 +128,9 @@ public final class EventFeed {
                 break;
             }
             next = appendBlock(stream, block.get(), next, draft.text);
+            if (stream.kind().isEncoded() && next.index() == 0 && next.height() <= lastHeight) {
+                draft.text.append("id: " + next + "\n\n"); // the chunk's own id follows its last block
+            }
             draft.bytesExamined += block.get().bytesRead() + block.get().estimatedBytes();
         }
         return next;
@@ -138,8 +141,9 @@ public final class EventFeed {
             EventStream stream, BlockMessages block, ChainPosition from, StringBuilder text) {
         from.requireLeadsInto(block.parent(), block.hash());
         for (int index = from.index(); index < block.messages().size(); index++) {
-            Optional<StreamMessage> wanted =
-                    block.messages().get(index).filter(message -> stream.includes(message.contract(), message.name()));
+            Optional<StreamMessage> wanted = block.messages()
+                    .get(index)
+                    .filter(message -> stream.includes(message.contract(), message.name(), message.subjects()));
             if (wanted.isPresent()) {
                 ChainPosition next = new ChainPosition(from.height(), index + 1, Optional.of(block.hash()));
                 text.append("id: " + next + "\ndata: " + wanted.get().json() + "\n\n");

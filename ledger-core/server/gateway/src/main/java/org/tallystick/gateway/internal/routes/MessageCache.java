@@ -19,6 +19,7 @@ import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.routes.BlockMessages.StreamMessage;
 import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.internal.codec.ReceiptCodec;
+import org.tallystick.internal.remote.SubjectFilter;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
@@ -171,12 +172,23 @@ final class MessageCache {
                 String contract = event.contract().name();
                 if (!areWhole || announced.add(List.of(contract, event.name()))) {
                     String data = areWhole ? whole : receiptData(eventsBefore, withOnly(event, receipt));
-                    messages.add(Optional.of(new StreamMessage(contract, event.name(), data)));
+                    List<String> subjects = subjectsOf(event, areWhole ? events : List.of(event));
+                    messages.add(Optional.of(new StreamMessage(contract, event.name(), subjects, data)));
                 }
                 eventsBefore++;
             }
         }
         return messages;
+    }
+
+    /** Returns the subjects of the events that have the same type as one of them. */
+    private static List<String> subjectsOf(ContractEvent ofType, List<ContractEvent> events) {
+        return events.stream()
+                .filter(event -> event.contract().equals(ofType.contract())
+                        && event.name().equals(ofType.name()))
+                .map(SubjectFilter::subjectOf)
+                .distinct()
+                .toList();
     }
 
     private static String receiptData(int firstEvent, Receipt receipt) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.Ledger;
+import org.tallystick.codec.MalformedException;
 import org.tallystick.gateway.internal.access.AccessScope;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.request.GatewayRequest;
@@ -17,6 +18,7 @@ import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.MediaTypes;
 import org.tallystick.gateway.internal.response.ProblemType;
 import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
+import org.tallystick.internal.remote.SubjectFilter;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.schema.ContractSchema;
@@ -72,7 +74,8 @@ public final class StreamRoutes {
     }
 
     private static Route.RouteBuilder encoded(String kind, RouteAccess access) {
-        return Route.get(EncodedRoutes.PREFIX + kind + "/{contract}/{name}")
+        return Route.post(EncodedRoutes.PREFIX + kind + "/{contract}/{name}")
+                .accepts(byte[].class)
                 .query("from", "chain")
                 .describeParameter("chain", "The chain id that the client expects")
                 .access(access)
@@ -80,7 +83,8 @@ public final class StreamRoutes {
     }
 
     /** Accepts unknown names, as an embedded subscription does: the application may have the classes of a coming release. */
-    private CompletableFuture<EventStream> openEncoded(StreamKind kind, AuthorizedRequest request) {
+    private CompletableFuture<EventStream> openEncoded(StreamKind kind, AuthorizedRequest request)
+            throws MalformedException {
         RequestParameters parameters = request.parameters();
         if (parameters
                 .find("chain")
@@ -92,8 +96,9 @@ public final class StreamRoutes {
         ChainPosition from = startOf(request.head());
         from.requireOn(ledger);
         requireRetained(kind, from.height());
-        return CompletableFuture.completedFuture(
-                new EventStream(kind, parameters.find("contract"), AccessScope.selectedName(parameters), from));
+        SubjectFilter subjects = SubjectFilter.decode(request.takeBytes());
+        return CompletableFuture.completedFuture(new EventStream(
+                kind, parameters.find("contract"), AccessScope.selectedName(parameters), subjects, from));
     }
 
     /**

@@ -1,0 +1,244 @@
+package org.tallystick.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.tallystick.fixtures.Town.MUNICIPALITY;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.api.BlocksPrunedException;
+import org.tallystick.api.ChainCursor;
+import org.tallystick.api.EventSubscription;
+import org.tallystick.api.HistoryMismatchException;
+import org.tallystick.api.KeyValueStore;
+import org.tallystick.api.Retention;
+import org.tallystick.contract.store.KeyValueContract;
+import org.tallystick.contract.store.LogContract;
+import org.tallystick.fixtures.Town;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+class SharedStreamTest extends RemoteFixture {
+    private static final String KILOBYTE = "x".repeat(1_000);
+
+    private KeyValueStore prices;
+    private FaultyProxy proxy;
+
+    /** A subscription, and the keys of the changes that it has received. */
+    private record Watch(EventSubscription subscription, List<String> keys) {}
+
+    @BeforeEach
+    void openNode() throws IOException {
+        first.publicScope("");
+        second.publicScope("");
+        open(Town.node(
+                        directory,
+                        genesis -> genesis.contract(KeyValueContract.ID, 1).contract(LogContract.ID, 1))
+                .retention(Retention.ofBlocks(Retention.MIN_BLOCKS)));
+        prices = node.keyValueStore("prices").as(node.account(MUNICIPALITY));
+        prices.put("start", "0").join();
+        proxy = proxy(first);
+    }
+
+    private static void await(Callable<Boolean> condition) {
+        Awaitility.await().atMost(Duration.ofSeconds(90)).until(condition);
+    }
+
+    private ChainCursor head() {
+        return ChainCursor.after(node.head());
+    }
+
+    private static Watch watch(RemoteLedger client, String prefix, ChainCursor from) {
+        List<String> keys = Collections.synchronizedList(new ArrayList<>());
+        return new Watch(
+                client.keyValueStore("prices")
+                        .subscribe(
+                                prefix, from, change -> keys.add(change.event().key())),
+                keys);
+    }
+
+    private void awaitHead(List<Watch> watches) {
+        ChainCursor head = head();
+        await(() -> watches.stream()
+                .noneMatch(watch -> watch.subscription().position().isBefore(head)));
+    }
+
+    private static List<String> keys(String prefix, int from, int to) {
+        return IntStream.range(from, to).mapToObj(number -> prefix + number).toList();
+    }
+
+    private static void putAll(KeyValueStore store, List<String> keys, String value) {
+        keys.stream().map(key -> store.put(key, value)).toList().forEach(CompletableFuture::join);
+    }
+
+    @Test
+    void aThousandWatchesShareAStreamThatOmitsOtherStoresAndKeys() {
+        int count = 1_000;
+        RemoteLedger client = connect(proxy.uri());
+        List<Watch> watches = keys("", 0, count).stream()
+                .map(key -> watch(client, key + "/", head()))
+                .toList();
+        prices.put("start", "1").join();
+        awaitHead(watches);
+
+        long before = proxy.bytesPassed.get();
+        KeyValueStore other = node.keyValueStore("other").as(node.account(MUNICIPALITY));
+        for (int i = 0; i < 100; i++) {
+            other.put(i + "/a", KILOBYTE).join();
+        }
+        putAll(prices, keys("unwatched", 0, 100), KILOBYTE);
+        awaitHead(watches);
+        assertThat(proxy.bytesPassed.get() - before).isLessThan(20_000);
+
+        KeyValueStore remote = client.keyValueStore("prices").as(client.account(MUNICIPALITY));
+        putAll(remote, keys("", 0, count).stream().map(key -> key + "/a").toList(), "1");
+        assertThat(remote.get("7/a").join()).isPresent();
+        awaitHead(watches);
+        for (int i = 0; i < count; i++) {
+            assertThat(watches.get(i).keys()).containsExactly(i + "/a");
+        }
+    }
+
+    @Test
+    void subscriptionsToLogsShareAStream() {
+        RemoteLedger client = connect(first.uri());
+        List<String> received = new CopyOnWriteArrayList<>();
+        List<String> names = keys("log", 0, 150); // more than a client's quota of streams
+        names.forEach(name -> client.log(name).subscribe(0, entry -> received.add(name)));
+
+        for (int round = 1; round <= 2; round++) {
+            names.stream()
+                    .map(name -> node.log(name).as(node.account(MUNICIPALITY)).append("entry"))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+            int expected = round * names.size();
+            await(() -> received.size() == expected);
+        }
+        assertThat(received).hasSameElementsAs(names);
+    }
+
+    @Test
+    void aBlockedListenerDelaysNoOtherCausesNoTrafficAndMissesNothing() {
+        RemoteLedger client = connect(proxy.uri());
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        List<String> slow = Collections.synchronizedList(new ArrayList<>());
+        ChainCursor start = head();
+        EventSubscription blocked = client.keyValueStore("prices").subscribe("big", start, change -> {
+            released.join();
+            slow.add(change.event().key());
+        });
+        Watch all = watch(client, "big", start);
+        Watch quiet = watch(client, "quiet", start);
+
+        putAll(prices, keys("big", 0, 3_000), KILOBYTE);
+        awaitHead(List.of(all));
+        long requests = proxy.paths.size();
+        all.subscription().close();
+        await(() -> proxy.paths.size() > requests);
+        prices.put("quiet1", "1").join();
+        awaitHead(List.of(quiet));
+        long before = proxy.bytesPassed.get();
+        putAll(prices, keys("big", 3_000, 3_500), KILOBYTE);
+        prices.put("quiet2", "2").join();
+        awaitHead(List.of(quiet));
+
+        assertThat(proxy.bytesPassed.get() - before)
+                .as("the blocked listener's queue is full")
+                .isLessThan(20_000);
+        assertThat(all.keys()).isEqualTo(keys("big", 0, 3_000));
+        assertThat(quiet.keys()).containsExactly("quiet1", "quiet2");
+        assertThat(blocked.position()).isEqualTo(start);
+        released.complete(null);
+        awaitHead(List.of(new Watch(blocked, slow)));
+        assertThat(slow).isEqualTo(keys("big", 0, 3_500));
+    }
+
+    @Test
+    void watchesFromDifferentPositionsMissAndRepeatNothingAcrossAFailover() {
+        List<ChainCursor> positions = new ArrayList<>();
+        for (String key : keys("k", 0, 150)) {
+            positions.add(head());
+            prices.put(key, "1").join();
+        }
+        proxy.on(
+                "receipts",
+                request -> request.pass(request.exchange.getRequestURI().toString(), 9_999));
+        RemoteLedger client = connect(proxy.uri(), second.uri());
+        List<Watch> watches = new ArrayList<>();
+        for (int i = 0; i < 150; i++) {
+            watches.add(watch(client, "k", positions.get(i)));
+            prices.put("k" + (150 + i), "1").join();
+            if (i == 100) {
+                await(() -> !watches.get(0).keys().isEmpty());
+                first.close();
+            }
+        }
+
+        awaitHead(watches);
+        for (int i = 0; i < 150; i++) {
+            assertThat(watches.get(i).keys()).isEqualTo(keys("k", i, 300));
+        }
+    }
+
+    @Test
+    void aBadPositionOrListenerEndsOnlyItsOwnSubscription() {
+        ChainCursor pruned = head();
+        keys("old", 0, 300).forEach(key -> prices.put(key, "1").join());
+        node.operations().prune().join();
+        ChainCursor start = head();
+        keys("k", 0, 5).forEach(key -> prices.put(key, "1").join());
+        RemoteLedger client = connect(first.uri(), second.uri());
+
+        Watch good = watch(client, "k", start);
+        Watch tooOld = watch(client, "k", pruned);
+        Watch divergedAtStart = watch(client, "k", ChainCursor.after(start.height(), Hash.ZERO));
+        Watch divergedLater = watch(client, "k", ChainCursor.after(start.height() + 2, Hash.ZERO));
+        Watch ahead = watch(client, "k", ChainCursor.after(1_000_000, Hash.ZERO));
+        EventSubscription failing = client.keyValueStore("prices").subscribe("k", start, change -> {
+            throw new IllegalStateException("for the test");
+        });
+
+        assertThatThrownBy(tooOld.subscription().ended()::join).hasCauseInstanceOf(BlocksPrunedException.class);
+        assertThatThrownBy(failing.ended()::join).hasCauseInstanceOf(IllegalStateException.class);
+        for (Watch diverged : List.of(divergedAtStart, divergedLater)) {
+            assertThatThrownBy(diverged.subscription().ended()::join)
+                    .hasCauseInstanceOf(HistoryMismatchException.class);
+        }
+        prices.put("k5", "1").join();
+        awaitHead(List.of(good));
+        assertThat(good.keys()).isEqualTo(keys("k", 0, 6));
+        assertThat(List.of(tooOld, divergedAtStart, divergedLater, ahead))
+                .allMatch(watch -> watch.keys().isEmpty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"429, TOO_MANY_REQUESTS", "503, BUSY"})
+    void anExhaustedQuotaOfStreamsDelaysNoOtherRequest(int status, String reason) {
+        RemoteLedger client = connect(proxy.uri());
+        proxy.on("receipts", request -> {
+            request.header("retry-after", "60");
+            request.respond(status, Bytes.utf8("{\"reason\":\"" + reason + "\"}"));
+        });
+        Watch limited = watch(client, "", head());
+        await(() -> proxy.paths.contains("receipts/kv/KeyChanged"));
+
+        for (long order = 0; order < 3; order++) {
+            assertThat(client.account(Town.FAMILY).call(grant(order))).succeedsWithin(Duration.ofSeconds(45));
+            assertThat(client.latestBlock()).succeedsWithin(Duration.ofSeconds(45));
+        }
+        assertThat(limited.subscription().ended()).isNotDone();
+        assertThat(proxy.paths).containsOnlyOnce("receipts/kv/KeyChanged");
+    }
+}
