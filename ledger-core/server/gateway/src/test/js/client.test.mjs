@@ -256,6 +256,18 @@ test('a stream asks for its position, resumes there, and polls when the gateway 
   );
 });
 
+test('a stream reports its position between messages, once the earlier ones are handled', async (context) => {
+  const { client } = await clientWith(context, eventStream('id: 5', 'id: 6\ndata: 6', 'id: 7', 'id: 8\ndata: 8'));
+  /** @type {string[]} */
+  const positions = [];
+  const stream = client.stream('events', { from: 1, onPosition: (position) => positions.push(position) });
+  await stream.next();
+  assert.deepEqual(positions, ['5']);
+  await stream.next();
+  assert.deepEqual(positions, ['5', '7']);
+  await stream.return(undefined);
+});
+
 test('a gateway cannot make a call valid for more than ten minutes', () => {
   assert.ok(chooseValidUntil('2999-01-01', TIME) <= TIME + 600_000);
   assert.throws(() => chooseValidUntil(new Date(TIME).toISOString(), TIME), { reason: 'EXPIRED' });

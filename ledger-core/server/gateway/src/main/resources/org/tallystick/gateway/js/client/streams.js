@@ -12,6 +12,7 @@ import { copyOptions } from './objects.js';
  * @property {string} [name] only this event or table
  * @property {AbortSignal} [signal] aborts the stream
  * @property {(connected: boolean, error?: LedgerError) => void} [onConnection]
+ * @property {(position: string) => void} [onPosition] gets a position to resume from, also while no message matches
  * @property {number} [patience] how long to wait for a node that has not reached the position, in milliseconds
  */
 
@@ -245,6 +246,8 @@ export class ResumingStream {
       if (content) {
         this.#connection.sawBlock(content.height);
         yield { data: content, position: id };
+      } else if (id) {
+        this.#options.onPosition?.(id);
       }
     }
   }
