@@ -1,5 +1,6 @@
 package org.tallystick.client;
 
+import java.util.function.BiFunction;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -91,8 +92,10 @@ public final class RemoteLedger implements LedgerClient {
     private final RemoteSigningBackend signing;
     private final Map<Object, SubscriptionGroup<?>> subscriptions = new ConcurrentHashMap<>();
     private final AtomicLong queuedEventBytes = new AtomicLong();
+    private final BiFunction<LedgerClient, AccountClient, AccountClient> accountDecorator;
 
-    private RemoteLedger(GatewaySession session) {
+    private RemoteLedger(GatewaySession session, BiFunction<LedgerClient, AccountClient, AccountClient> accountDecorator) {
+        this.accountDecorator = accountDecorator;
         this.session = session;
         this.codecs = new DiscoveredCodecs(
                 session.settings().contracts(), () -> session.description().schemas(), session::replaceDescription);
@@ -131,7 +134,7 @@ public final class RemoteLedger implements LedgerClient {
 
     @Override
     public AccountClient account(AccountId account, List<Signer> signers) {
-        return signing.account(account, signers);
+        return accountDecorator.apply(this, signing.account(account, signers));
     }
 
     /**
@@ -389,6 +392,7 @@ public final class RemoteLedger implements LedgerClient {
         private int lanes = 128;
         private Duration timeout = Duration.ofSeconds(30);
         private Clock clock = SystemRuntime.CLOCK;
+        private BiFunction<LedgerClient, AccountClient, AccountClient> accountDecorator = (ledger, account) -> account;
 
         private Builder(Hash chainId) {
             this.chainId = chainId;
@@ -540,6 +544,13 @@ public final class RemoteLedger implements LedgerClient {
             return this;
         }
 
+        /** As {@link org.tallystick.api.bootstrap.LedgerBuilder#accountDecorator}. */
+        @Experimental
+        public Builder accountDecorator(BiFunction<LedgerClient, AccountClient, AccountClient> decorator) {
+            accountDecorator = Objects.requireNonNull(decorator, "decorator");
+            return this;
+        }
+
         /** Sets the clock for the expiry of transactions, tokens and checkpoints. Default: the system clock. */
         public Builder clock(Clock value) {
             clock = Objects.requireNonNull(value, "clock");
@@ -574,7 +585,7 @@ public final class RemoteLedger implements LedgerClient {
                     clock));
             try {
                 await(session.describe());
-                return new RemoteLedger(session);
+                return new RemoteLedger(session, accountDecorator);
             } catch (RuntimeException | Error e) {
                 session.close();
                 throw e;

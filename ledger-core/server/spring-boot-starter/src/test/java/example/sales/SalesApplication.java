@@ -20,16 +20,19 @@ import org.springframework.transaction.support.TransactionTemplate;
 @EnableAutoConfiguration
 @Import({Till.class, Sales.class})
 public final class SalesApplication {
-    /** Starts the application without making a sale. */
-    public static ConfigurableApplicationContext start(String... arguments) {
-        ConfigurableApplicationContext context = new SpringApplicationBuilder(SalesApplication.class)
+    public static SpringApplicationBuilder builder() {
+        return new SpringApplicationBuilder(SalesApplication.class)
                 .bannerMode(Banner.Mode.OFF)
                 .properties(Map.of(
                         "spring.modulith.events.jdbc.schema-initialization.enabled",
                         "true",
                         "spring.autoconfigure.exclude",
-                        String.join(",", autoConfigurationsOfOtherTests())))
-                .run(arguments);
+                        String.join(",", autoConfigurationsOfOtherTests())));
+    }
+
+    /** Starts the application without making a sale. */
+    public static ConfigurableApplicationContext start(String... arguments) {
+        ConfigurableApplicationContext context = builder().run(arguments);
         context.getBean(JdbcTemplate.class)
                 .execute("create table if not exists sale (id bigint primary key, cents bigint, problem text)");
         return context;

@@ -1,5 +1,7 @@
 package org.tallystick.api.bootstrap;
 
+import org.tallystick.api.LedgerClient;
+import java.util.function.BiFunction;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -71,6 +73,7 @@ public final class LedgerBuilder {
     private final Set<String> declaredLosses = new HashSet<>();
     private Duration auditInterval = Duration.ofDays(1);
     private Optional<Function<Ledger, AccountClient>> keeperAccount = Optional.empty();
+    private BiFunction<LedgerClient, AccountClient, AccountClient> accountDecorator = (ledger, account) -> account;
     private final Set<Hash> acceptedCode = new HashSet<>();
     private boolean acceptsDecidedCode;
     private Optional<AccountId> governor = Optional.empty();
@@ -309,6 +312,18 @@ public final class LedgerBuilder {
         return this;
     }
 
+    /**
+     * Sets the function through which {@link Ledger#account} passes each client, for example to trace its calls. Logs and stores
+     * write through that client too. Replaces an earlier function.
+     *
+     * @param decorator called on any thread; must not block
+     */
+    @Experimental
+    public LedgerBuilder accountDecorator(BiFunction<LedgerClient, AccountClient, AccountClient> decorator) {
+        accountDecorator = Objects.requireNonNull(decorator, "decorator");
+        return this;
+    }
+
     /** Sets the implementation that verifies signatures, and signs votes and calls. Defaults to {@link SignatureProvider#AUTO}. */
     public LedgerBuilder signatures(SignatureProvider value) {
         signatures = Objects.requireNonNull(value, "signatures");
@@ -458,7 +473,8 @@ public final class LedgerBuilder {
                 allServices,
                 attachments.map(Supplier::get),
                 /* autoRestart= */ true,
-                inStandby);
+                inStandby,
+                accountDecorator);
         Ledger ledger = HostEnvironment.open(() -> DedicatedThread.call("open", () -> shared.open(clock, opener)));
         recoveries.forEach(ledger.governance()::acceptRecovery);
         return ledger;

@@ -1,5 +1,7 @@
 package org.tallystick.internal.node;
 
+import org.tallystick.api.LedgerClient;
+import java.util.function.BiFunction;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -64,8 +66,10 @@ final class LedgerNode implements Ledger {
     private final NodeChain chain;
     private final NodeGovernance governance;
     private final NodeOperations operations;
+    private final BiFunction<LedgerClient, AccountClient, AccountClient> accountDecorator;
 
-    LedgerNode(NodeSupervisor supervisor) {
+    LedgerNode(NodeSupervisor supervisor, BiFunction<LedgerClient, AccountClient, AccountClient> accountDecorator) {
+        this.accountDecorator = accountDecorator;
         this.supervisor = supervisor;
         this.state = new NodeState(supervisor, supervisor.node().genesis());
         this.chain = new NodeChain(supervisor);
@@ -288,13 +292,14 @@ final class LedgerNode implements Ledger {
 
     @Override
     public AccountClient account(AccountId account, List<Signer> signers) {
-        return new SigningAccountClient(
+        AccountClient client = new SigningAccountClient(
                 signing,
                 lanes,
                 supervisor.retryDelays(),
                 account,
                 signers.stream().map(this::withProvider).toList(),
                 genesis().economy().map(FeePolicy::of));
+        return accountDecorator.apply(this, client);
     }
 
     private Signer withProvider(Signer signer) {

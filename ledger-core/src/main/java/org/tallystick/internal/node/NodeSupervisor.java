@@ -1,5 +1,8 @@
 package org.tallystick.internal.node;
 
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.LedgerClient;
+import java.util.function.BiFunction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -151,6 +154,7 @@ public final class NodeSupervisor {
      * @param custodian the setup for storing attachments, if the node is a custodian
      * @param autoRestart whether to restart a node whose store fails or is corrupt
      * @param inStandby whether the node stays out of its network until {@link #leaveStandby}
+     * @param accountDecorator wraps each account client that the ledger returns
      * @throws LedgerException if the components do not match the genesis, or a custodian lacks the attachments module
      * @throws RuntimeException as documented by the storage and the transport
      */
@@ -162,7 +166,8 @@ public final class NodeSupervisor {
             List<LedgerService> services,
             Optional<CustodianSetup> custodian,
             boolean autoRestart,
-            boolean inStandby) {
+            boolean inStandby,
+            BiFunction<LedgerClient, AccountClient, AccountClient> accountDecorator) {
         Optional<AttachmentProvider> provider = custodian.map(setup -> AttachmentModule.provider());
         boolean keepsChanges = services.stream().anyMatch(LedgerService::readsStateChanges);
         boolean hasProjection = services.stream().anyMatch(Projection.class::isInstance);
@@ -184,7 +189,7 @@ public final class NodeSupervisor {
             supervisor.runtime.close();
             throw e;
         }
-        Ledger ledger = new LedgerNode(supervisor);
+        Ledger ledger = new LedgerNode(supervisor, accountDecorator);
         try {
             for (LedgerService service : services) {
                 logScope.run(() -> service.start(ledger));

@@ -49,6 +49,7 @@ import org.tallystick.support.Experimental;
 @ConditionalOnProperty(name = "tallystick.enabled", matchIfMissing = true)
 @Conditional(TenantsAutoConfiguration.IsSingleLedger.class)
 @Import({
+    CallObservations.class,
     ContractBeans.class,
     ContractReleases.class,
     ControlSockets.OfLedger.class,

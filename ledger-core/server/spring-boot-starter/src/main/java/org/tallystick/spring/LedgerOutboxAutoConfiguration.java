@@ -1,5 +1,6 @@
 package org.tallystick.spring;
 
+import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -32,13 +33,15 @@ final class LedgerOutboxAutoConfiguration {
             ObjectProvider<AccountClient> account,
             EventPublicationRepository repository,
             ObjectProvider<TransactionOperations> transactions,
-            ApplicationEventPublisher publisher) {
+            ApplicationEventPublisher publisher,
+ Optional<CallObservations> observations) {
         return new ModulithOutbox(
                 ledger,
                 SingletonSupplier.of(account::getObject),
                 repository,
                 transactions.getIfUnique(TransactionOperations::withoutTransaction),
-                publisher);
+                publisher,
+ () -> observations.map(CallObservations::inCurrentScope).orElse(Runnable::run));
     }
 
     /** The outbox retries its own rows. Without this listener, Modulith would log an error for each that the application resubmits. */

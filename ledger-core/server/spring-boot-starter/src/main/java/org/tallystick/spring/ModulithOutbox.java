@@ -1,5 +1,6 @@
 package org.tallystick.spring;
 
+import java.util.concurrent.Executor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -60,6 +61,7 @@ final class ModulithOutbox implements LedgerOutbox, SmartLifecycle, LedgerMeters
     private final EventPublicationRepository repository;
     private final TransactionOperations transactions;
     private final ApplicationEventPublisher publisher;
+    private final Supplier<Executor> currentScope;
     private volatile Sender sender;
     private volatile boolean isUsed;
     private volatile int pendingCount;
@@ -70,12 +72,14 @@ final class ModulithOutbox implements LedgerOutbox, SmartLifecycle, LedgerMeters
             Supplier<AccountClient> account,
             EventPublicationRepository repository,
             TransactionOperations transactions,
-            ApplicationEventPublisher publisher) {
+            ApplicationEventPublisher publisher,
+ Supplier<Executor> currentScope) {
         this.ledger = ledger;
         this.account = account;
         this.repository = repository;
         this.transactions = transactions;
         this.publisher = publisher;
+        this.currentScope = currentScope;
     }
 
     @Override
@@ -87,12 +91,13 @@ final class ModulithOutbox implements LedgerOutbox, SmartLifecycle, LedgerMeters
                 OutboxEntry.of(idempotencyKey, call, ledger, account.get().id());
         repository.create(TargetEventPublication.of(entry, TARGET, now()));
         isUsed = true;
+        Stored stored = new Stored(entry, currentScope.get());
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override
             public void afterCompletion(int status) {
                 Sender running = sender;
                 if (running != null && status != STATUS_ROLLED_BACK) {
-                    running.committed.offer(entry);
+                    running.committed.offer(stored);
                     running.task.wake();
                 }
             }
@@ -129,13 +134,16 @@ final class ModulithOutbox implements LedgerOutbox, SmartLifecycle, LedgerMeters
         return (OutboxEntry) row.getEvent();
     }
 
+    /** A new row, with the scope that makes its first attempt part of the caller's trace. */
+    private record Stored(OutboxEntry entry, Executor scope) {}
+
     /** An attempt whose result is known. */
     private record Attempt(TargetEventPublication row, CompletableFuture<SubmitResult> result) {}
 
     /** Sends rows from one start of the application context to its stop. Only the two blocking queues are shared. */
     private final class Sender {
         private final NodeRuntime runtime = new SystemRuntime("tallystick-outbox", new TaskWarnings());
-        private final Queue<OutboxEntry> committed = new ArrayBlockingQueue<>(MAX_QUEUE_SIZE);
+        private final Queue<Stored> committed = new ArrayBlockingQueue<>(MAX_QUEUE_SIZE);
         private final Queue<Attempt> finished = new ArrayBlockingQueue<>(MAX_IN_FLIGHT);
         private final Queue<TargetEventPublication> retries = new ArrayDeque<>();
         private final Set<UUID> inFlight = new HashSet<>();
@@ -153,9 +161,10 @@ final class ModulithOutbox implements LedgerOutbox, SmartLifecycle, LedgerMeters
                 nextScanNanos = runtime.nanoTime() + SCAN_INTERVAL.toNanos();
             }
             if (hasCapacity() && !committed.isEmpty()) { // the queues take turns, so that neither starves
+                Stored stored = committed.remove();
                 repository
-                        .findIncompletePublicationsByEventAndTargetIdentifier(committed.remove(), TARGET)
-                        .ifPresent(this::send);
+                        .findIncompletePublicationsByEventAndTargetIdentifier(stored.entry(), TARGET)
+                        .ifPresent(row -> stored.scope().execute(() -> send(row)));
             }
             if (hasCapacity() && !retries.isEmpty()) {
                 send(retries.remove());

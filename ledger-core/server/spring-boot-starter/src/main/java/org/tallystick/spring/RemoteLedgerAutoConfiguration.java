@@ -1,5 +1,6 @@
 package org.tallystick.spring;
 
+import java.util.Optional;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -28,7 +29,7 @@ import org.tallystick.node.SettingException;
 @AutoConfiguration
 @ConditionalOnProperty(name = "tallystick.enabled", matchIfMissing = true)
 @Conditional(RemoteLedgerAutoConfiguration.HasGateways.class)
-@Import({ContractBeans.class, LedgerMeters.OfClient.class})
+@Import({CallObservations.class, ContractBeans.class, LedgerMeters.OfClient.class})
 final class RemoteLedgerAutoConfiguration {
     private static final String PROPERTY = StarterProperties.PREFIX + StarterProperties.CLIENT_GATEWAYS.key();
 
@@ -54,7 +55,7 @@ final class RemoteLedgerAutoConfiguration {
     /** A client without a key reads what the gateways make public. A key that is configured must exist. */
     @Bean
     @ConditionalOnMissingBean(LedgerClient.class)
-    RemoteLedger remoteLedger(NodeSettings settings, List<Contract<?>> contracts, Environment environment) {
+    RemoteLedger remoteLedger(NodeSettings settings, List<Contract<?>> contracts, Environment environment, Optional<CallObservations> observations) {
         String chainId = StarterProperties.text(environment, StarterProperties.CLIENT_CHAIN_ID);
         String[] gateways = StarterProperties.list(environment, StarterProperties.CLIENT_GATEWAYS)
                 .toArray(String[]::new);
@@ -69,6 +70,7 @@ final class RemoteLedgerAutoConfiguration {
                             ? client.signIn(settings.account())
                             : client.signIn(AccountId.fromHex(id), List.of(settings.account())));
         }
+        observations.ifPresent(present -> client.accountDecorator(present::observe));
         return client.connect();
     }
 
@@ -80,11 +82,13 @@ final class RemoteLedgerAutoConfiguration {
         }
     }
 
+    /** Is observed even if the application declares the {@link RemoteLedger} itself. */
     @Bean
     @Lazy
     @ConditionalOnMissingBean
-    AccountClient remoteLedgerAccount(LedgerClient ledger, NodeSettings settings) {
-        return settings.client(ledger);
+    AccountClient remoteLedgerAccount(LedgerClient ledger, NodeSettings settings, Optional<CallObservations> observations) {
+        AccountClient account = settings.client(ledger);
+        return observations.map(present -> present.observe(ledger, account)).orElse(account);
     }
 
     @Bean

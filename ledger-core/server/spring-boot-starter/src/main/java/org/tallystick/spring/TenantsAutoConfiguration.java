@@ -31,6 +31,7 @@ import org.tallystick.node.SettingException;
 @ConditionalOnProperty(name = "tallystick.enabled", matchIfMissing = true)
 @Conditional(TenantsAutoConfiguration.HasTenants.class)
 @Import({
+    CallObservations.class,
     ContractBeans.class,
     ControlSockets.OfHost.class,
     LedgerActivation.class,

@@ -14,7 +14,7 @@ import org.tallystick.fixtures.Programs;
 @Timeout(240)
 class ExitingListenerIT {
     private static final String OPTIONAL =
-            "(flyway|liquibase|postgresql|h2|HikariCP|hibernate|aspectj|spring-(jdbc|tx|orm|modulith)|jakarta|jackson).*[.]jar";
+            "(flyway|liquibase|postgresql|h2|HikariCP|hibernate|aspectj|spring-(jdbc|tx|orm|modulith)|jakarta|jackson|micrometer).*[.]jar";
 
     @Test
     void aListenerThatExitsIsNotWaitedFor() throws Exception {

@@ -3,6 +3,7 @@ package org.tallystick.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import java.nio.file.Path;
 import java.time.Duration;
 import javax.sql.DataSource;
@@ -32,6 +33,23 @@ final class Hosts {
                         "tallystick.development=true",
                         "tallystick.directory=" + directory,
                         "tallystick.listen=127.0.0.1:0");
+    }
+
+    /** Like {@link #onDisk}, with a gateway on a free port. */
+    static ApplicationContextRunner withGateway(Path directory) {
+        return onDisk(directory).withPropertyValues("tallystick.gateway.listen=127.0.0.1:0");
+    }
+
+    /** Without a node, but with the gateway and the account of another application. */
+    static ApplicationContextRunner clientOf(ApplicationContext withNode, Path directory) {
+        Ledger node = withNode.getBean(Ledger.class);
+        return new ApplicationContextRunner()
+                .withConfiguration(
+                        AutoConfigurations.of(LedgerAutoConfiguration.class, RemoteLedgerAutoConfiguration.class))
+                .withPropertyValues(
+                        "tallystick.client.gateways=" + node.service(HttpGateway.class).orElseThrow().uri(),
+                        "tallystick.client.chain-id=" + node.chainId(),
+                        "tallystick.directory=" + directory);
     }
 
     private static ApplicationContextRunner starter() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
+import brave.handler.MutableSpan;
 import example.sales.Sales;
 import example.sales.SalesApplication;
 import example.sales.SalesProcess;
@@ -241,7 +242,8 @@ class OutboxOnPostgresIT {
                 () -> account,
                 service.getBean(EventPublicationRepository.class),
                 service.getBean(TransactionTemplate.class),
-                service);
+                service,
+                () -> Runnable::run);
         sell(1, 100);
 
         outbox.start();
@@ -265,6 +267,22 @@ class OutboxOnPostgresIT {
         };
         return (AccountClient) Proxy.newProxyInstance(
                 AccountClient.class.getClassLoader(), new Class<?>[] {AccountClient.class}, handler);
+    }
+
+    @Test
+    void theCallIsPartOfTheTraceThatHasStoredIt() {
+        try (Traces traces = new Traces()) {
+            service = SalesApplication.builder()
+                    .initializers(context -> context.getBeanFactory().registerSingleton("traces", traces.registry))
+                    .run(SalesProcess.arguments(database, ledger(), directory).toArray(String[]::new));
+
+            traces.request("checkout", () -> service.getBean(TransactionTemplate.class)
+                    .executeWithoutResult(transaction ->
+                            service.getBean(LedgerOutbox.class).call("traced", new Till.Sell(1, 100))));
+
+            awaitIncompleteRows(0);
+            assertThat(traces.childrenOf("checkout")).extracting(MutableSpan::name).containsExactly("till.sell");
+        }
     }
 
     @Test
