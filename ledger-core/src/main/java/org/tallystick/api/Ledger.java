@@ -61,6 +61,11 @@ public interface Ledger extends LedgerClient {
     LedgerConfig config();
 
     @Override
+    default CompletableFuture<Long> firstRetained() {
+        return CompletableFuture.completedFuture(chain().firstRetained());
+    }
+
+    @Override
     default Parameters parameters() {
         return config().parameters();
     }

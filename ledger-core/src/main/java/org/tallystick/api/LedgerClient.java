@@ -90,6 +90,9 @@ public interface LedgerClient extends AutoCloseable {
     /** Returns the latest final block. To receive only later events, subscribe {@linkplain ChainCursor#after after} it. */
     CompletableFuture<BlockRef> latestBlock();
 
+    /** Returns the lowest height at which a subscription can {@linkplain ChainCursor#startAt start}. A remote client asks one gateway. */
+    CompletableFuture<Long> firstRetained();
+
     /**
      * Waits until this client's reads include every block that was final on any node when this method was called, like etcd's
      * read index. It costs a round trip to a quorum of validators, which concurrent calls share, and writes no block.

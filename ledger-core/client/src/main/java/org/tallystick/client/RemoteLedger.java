@@ -167,6 +167,11 @@ public final class RemoteLedger implements LedgerClient {
     }
 
     @Override
+    public CompletableFuture<Long> firstRetained() {
+        return session.forApplication(() -> session.range().thenApply(GatewaySession.ChainRange::firstRetained));
+    }
+
+    @Override
     public CompletableFuture<BlockRef> readBarrier() {
         GatewayCall<BlockRef> call = GatewayCall.post(
                 "read-barrier", Bytes.EMPTY, (in, context) -> context.envelope().head());

@@ -1,5 +1,6 @@
 package org.tallystick.spring;
 
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -58,7 +59,6 @@ import org.tallystick.support.Experimental;
     LedgerTables.class,
     MigrationHooks.class,
     ListenerWarnings.class,
-    LedgerListeners.class,
     LedgerHealth.ForBoot3.class,
     LedgerHealth.ForBoot4.class,
     LedgerMeters.OfLedger.class
@@ -188,5 +188,11 @@ public final class LedgerAutoConfiguration {
     @ConditionalOnMissingBean
     AccountClient ledgerAccount(Ledger ledger, NodeSettings settings) {
         return settings.client(ledger);
+    }
+
+    @Bean
+    LedgerListeners ledgerListeners(
+            ConfigurableListableBeanFactory beans, Ledger ledger, ListenerWarnings warnings, BeanClasses classes) {
+        return new LedgerListeners(beans, ledger, warnings, classes);
     }
 }

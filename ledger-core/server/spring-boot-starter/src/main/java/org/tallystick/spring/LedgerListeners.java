@@ -1,5 +1,7 @@
 package org.tallystick.spring;
 
+import org.tallystick.support.TaskWarnings;
+import org.tallystick.api.LedgerClient;
 import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -33,7 +35,7 @@ final class LedgerListeners implements SmartLifecycle, LedgerMeters.Source {
     static final int PHASE = DEFAULT_PHASE - 4_096;
 
     private final ConfigurableListableBeanFactory beans;
-    private final Ledger ledger;
+    private final LedgerClient ledger;
     private final ListenerWarnings warnings;
     private final BeanClasses classes;
     private final Map<Class<?>, Boolean> hasListenersCache =
@@ -44,7 +46,7 @@ final class LedgerListeners implements SmartLifecycle, LedgerMeters.Source {
     private final class Run {
         final CountDownLatch stopping = new CountDownLatch(1);
         final NodeRuntime threads =
-                new SystemRuntime("tallystick-listener", ledger.operations().taskWarnings());
+                new SystemRuntime("tallystick-listener", ledger instanceof Ledger node ? node.operations().taskWarnings() : new TaskWarnings());
         private final Set<String> beanNames = new HashSet<>(); // guarded by this, as are the fields below
         private final Set<String> names = new HashSet<>();
         private ListenerPositions positions;
@@ -59,7 +61,7 @@ final class LedgerListeners implements SmartLifecycle, LedgerMeters.Source {
                 positions = findPositions();
             }
             ListenerRunner.ListenerContext surroundings =
-                    new ListenerRunner.ListenerContext(ledger, positions, warnings, stopping);
+                    new ListenerRunner.ListenerContext(positions, warnings, stopping);
             listenersOf(AopProxyUtils.ultimateTargetClass(bean)).forEach((method, listener) -> {
                 String name = listener.value();
                 boolean isTaken = names.contains(name) || runners.containsKey(name);
@@ -67,7 +69,7 @@ final class LedgerListeners implements SmartLifecycle, LedgerMeters.Source {
                     throw new SettingException(
                             "give each @LedgerEventListener a name of its own, of at most 100 characters: " + name);
                 }
-                runners.put(name, new ListenerRunner(listener, bean, method, surroundings));
+                runners.put(name, ListenerRunner.of(ledger, listener, bean, method, surroundings));
             });
             beanNames.add(beanName);
             names.addAll(runners.keySet());
@@ -84,7 +86,7 @@ final class LedgerListeners implements SmartLifecycle, LedgerMeters.Source {
     }
 
     LedgerListeners(
-            ConfigurableListableBeanFactory beans, Ledger ledger, ListenerWarnings warnings, BeanClasses classes) {
+            ConfigurableListableBeanFactory beans, LedgerClient ledger, ListenerWarnings warnings, BeanClasses classes) {
         this.classes = classes;
         this.beans = beans;
         this.ledger = ledger;

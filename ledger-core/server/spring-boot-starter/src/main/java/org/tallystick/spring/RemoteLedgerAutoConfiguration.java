@@ -1,5 +1,6 @@
 package org.tallystick.spring;
 
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import java.util.Optional;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ import org.tallystick.node.SettingException;
 @AutoConfiguration
 @ConditionalOnProperty(name = "tallystick.enabled", matchIfMissing = true)
 @Conditional(RemoteLedgerAutoConfiguration.HasGateways.class)
-@Import({CallObservations.class, ContractBeans.class, LedgerMeters.OfClient.class})
+@Import({CallObservations.class, ContractBeans.class, BeanClasses.class, ListenerWarnings.class, LedgerMeters.OfClient.class})
 final class RemoteLedgerAutoConfiguration {
     private static final String PROPERTY = StarterProperties.PREFIX + StarterProperties.CLIENT_GATEWAYS.key();
 
@@ -92,7 +93,8 @@ final class RemoteLedgerAutoConfiguration {
     }
 
     @Bean
-    static BeanPostProcessor noLedgerEventListenersWithoutNode() {
-        return LedgerListeners.rejectingAll("with " + PROPERTY + ", call LedgerClient.subscribe");
+    LedgerListeners ledgerListeners(
+            ConfigurableListableBeanFactory beans, LedgerClient ledger, ListenerWarnings warnings, BeanClasses classes) {
+        return new LedgerListeners(beans, ledger, warnings, classes);
     }
 }

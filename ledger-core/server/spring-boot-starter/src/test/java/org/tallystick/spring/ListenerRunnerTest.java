@@ -122,8 +122,8 @@ class ListenerRunnerTest {
                 .findFirst()
                 .orElseThrow();
         ListenerRunner.ListenerContext surroundings =
-                new ListenerRunner.ListenerContext(ledger, new ListenerPositions.InMemory(cursors), warnings, stopping);
-        return new ListenerRunner(method.getAnnotation(LedgerEventListener.class), diary, method, surroundings);
+                new ListenerRunner.ListenerContext(new ListenerPositions.InMemory(cursors), warnings, stopping);
+        return ListenerRunner.of(ledger, method.getAnnotation(LedgerEventListener.class), diary, method, surroundings);
     }
 
     private void start(String methodName) {

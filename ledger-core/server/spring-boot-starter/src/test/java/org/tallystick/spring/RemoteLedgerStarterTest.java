@@ -22,30 +22,14 @@ class RemoteLedgerStarterTest {
 
     @Test
     void aServiceWithoutANodeCallsThroughAGateway(@TempDir Path directory) {
-        Hosts.onDisk(directory)
-                .withPropertyValues("tallystick.gateway.listen=127.0.0.1:0")
-                .run(withNode -> {
-                    Ledger node = withNode.getBean(Ledger.class);
-                    assertThat(withNode.getBean(LedgerClient.class)).isSameAs(node);
-                    service.withPropertyValues(
-                                    "tallystick.client.gateways="
-                                            + node.service(HttpGateway.class)
-                                                    .orElseThrow()
-                                                    .uri(),
-                                    "tallystick.client.chain-id=" + node.chainId(),
-                                    "tallystick.directory=" + directory)
-                            .run(context -> {
-                                assertThat(context)
-                                        .hasSingleBean(LedgerClient.class)
-                                        .doesNotHaveBean(Ledger.class);
-                                Hosts.ring(context, 7);
-                                assertThat(context.getBean(LedgerClient.class)
-                                                .latestBlock()
-                                                .join()
-                                                .height())
-                                        .isPositive();
-                            });
-                });
+        Hosts.withGateway(directory).run(withNode -> {
+            assertThat(withNode.getBean(LedgerClient.class)).isSameAs(withNode.getBean(Ledger.class));
+            Hosts.clientOf(withNode, directory).run(context -> {
+                assertThat(context).hasSingleBean(LedgerClient.class).doesNotHaveBean(Ledger.class);
+                Hosts.ring(context, 7);
+                assertThat(context.getBean(LedgerClient.class).latestBlock().join().height()).isPositive();
+            });
+        });
     }
 
     @Test
