@@ -1,6 +1,5 @@
 package org.tallystick.client;
 
-import java.util.function.BiFunction;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -94,7 +94,8 @@ public final class RemoteLedger implements LedgerClient {
     private final AtomicLong queuedEventBytes = new AtomicLong();
     private final BiFunction<LedgerClient, AccountClient, AccountClient> accountDecorator;
 
-    private RemoteLedger(GatewaySession session, BiFunction<LedgerClient, AccountClient, AccountClient> accountDecorator) {
+    private RemoteLedger(
+            GatewaySession session, BiFunction<LedgerClient, AccountClient, AccountClient> accountDecorator) {
         this.accountDecorator = accountDecorator;
         this.session = session;
         this.codecs = new DiscoveredCodecs(

@@ -1,7 +1,5 @@
 package org.tallystick.api.bootstrap;
 
-import org.tallystick.api.LedgerClient;
-import java.util.function.BiFunction;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -12,12 +10,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerClient;
 import org.tallystick.api.LedgerService;
 import org.tallystick.api.Projection;
 import org.tallystick.api.Retention;

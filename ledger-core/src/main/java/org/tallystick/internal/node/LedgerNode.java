@@ -1,13 +1,12 @@
 package org.tallystick.internal.node;
 
-import org.tallystick.api.LedgerClient;
-import java.util.function.BiFunction;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.AppendOnlyLog;
 import org.tallystick.api.AsOf;
@@ -18,6 +17,7 @@ import org.tallystick.api.KeyHistory;
 import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerChain;
+import org.tallystick.api.LedgerClient;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.api.LedgerOperations;

@@ -1,8 +1,5 @@
 package org.tallystick.internal.node;
 
-import org.tallystick.api.AccountClient;
-import org.tallystick.api.LedgerClient;
-import java.util.function.BiFunction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -14,14 +11,17 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.tallystick.api.AccountClient;
 import org.tallystick.api.Health;
 import org.tallystick.api.Health.Cause;
 import org.tallystick.api.Health.Finding;
 import org.tallystick.api.Health.State;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBusyException;
+import org.tallystick.api.LedgerClient;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.LedgerService;
 import org.tallystick.api.Metrics;

@@ -60,7 +60,8 @@ final class BulkyLedger {
                 List.of(services),
                 Optional.empty(),
                 /* autoRestart= */ true,
-                /* inStandby= */ false, (ledger, account) -> account);
+                /* inStandby= */ false,
+                (ledger, account) -> account);
     }
 
     /** Sends calls at once, and returns whether all have become final. */

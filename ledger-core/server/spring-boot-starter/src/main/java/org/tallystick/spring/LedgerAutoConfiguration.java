@@ -1,6 +1,5 @@
 package org.tallystick.spring;
 
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,6 +10,7 @@ import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -117,7 +117,9 @@ public final class LedgerAutoConfiguration {
     private static void requireKnown(ConfigurationPropertyName name, List<String> known) {
         ConfigurationPropertyName withoutIndex =
                 name.isLastElementIndexed() ? name.getParent() : name; // as in peers[0]
-        if (known.stream().map(ConfigurationPropertyName::of).noneMatch(withoutIndex::equals)) {
+        boolean isHeader = ConfigurationPropertyName.of(PREFIX + StarterProperties.CLIENT_HEADERS.key())
+                .isAncestorOf(name);
+        if (!isHeader && known.stream().map(ConfigurationPropertyName::of).noneMatch(withoutIndex::equals)) {
             throw SettingException.unknown(name.toString(), known);
         }
     }

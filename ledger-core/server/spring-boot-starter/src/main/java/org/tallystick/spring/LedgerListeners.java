@@ -1,7 +1,5 @@
 package org.tallystick.spring;
 
-import org.tallystick.support.TaskWarnings;
-import org.tallystick.api.LedgerClient;
 import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -22,10 +20,12 @@ import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerClient;
 import org.tallystick.api.Metrics;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.node.SettingException;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.TaskWarnings;
 
 /** Finds the {@link LedgerEventListener}s. They stop after the web server, and before the node and the database close. */
 final class LedgerListeners implements SmartLifecycle, LedgerMeters.Source {
@@ -45,8 +45,9 @@ final class LedgerListeners implements SmartLifecycle, LedgerMeters.Source {
     /** The listeners for one start/stop cycle. */
     private final class Run {
         final CountDownLatch stopping = new CountDownLatch(1);
-        final NodeRuntime threads =
-                new SystemRuntime("tallystick-listener", ledger instanceof Ledger node ? node.operations().taskWarnings() : new TaskWarnings());
+        final NodeRuntime threads = new SystemRuntime(
+                "tallystick-listener",
+                ledger instanceof Ledger node ? node.operations().taskWarnings() : new TaskWarnings());
         private final Set<String> beanNames = new HashSet<>(); // guarded by this, as are the fields below
         private final Set<String> names = new HashSet<>();
         private ListenerPositions positions;
@@ -86,7 +87,10 @@ final class LedgerListeners implements SmartLifecycle, LedgerMeters.Source {
     }
 
     LedgerListeners(
-            ConfigurableListableBeanFactory beans, LedgerClient ledger, ListenerWarnings warnings, BeanClasses classes) {
+            ConfigurableListableBeanFactory beans,
+            LedgerClient ledger,
+            ListenerWarnings warnings,
+            BeanClasses classes) {
         this.classes = classes;
         this.beans = beans;
         this.ledger = ledger;

@@ -34,14 +34,14 @@ final class LedgerOutboxAutoConfiguration {
             EventPublicationRepository repository,
             ObjectProvider<TransactionOperations> transactions,
             ApplicationEventPublisher publisher,
- Optional<CallObservations> observations) {
+            Optional<CallObservations> observations) {
         return new ModulithOutbox(
                 ledger,
                 SingletonSupplier.of(account::getObject),
                 repository,
                 transactions.getIfUnique(TransactionOperations::withoutTransaction),
                 publisher,
- () -> observations.map(CallObservations::inCurrentScope).orElse(Runnable::run));
+                () -> observations.map(CallObservations::inCurrentScope).orElse(Runnable::run));
     }
 
     /** The outbox retries its own rows. Without this listener, Modulith would log an error for each that the application resubmits. */

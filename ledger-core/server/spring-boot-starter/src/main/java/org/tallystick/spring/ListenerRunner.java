@@ -1,28 +1,21 @@
 package org.tallystick.spring;
 
-import org.tallystick.api.LedgerClient;
-import java.time.Instant;
 import java.lang.reflect.Method;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ReflectionUtils;
-import org.tallystick.api.BlockRef;
 import org.tallystick.api.ChainCursor;
-import org.tallystick.api.ChainCursor.Status;
-import org.tallystick.api.FinalBlock;
 import org.tallystick.api.FinalEvent;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerClient;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
-import org.tallystick.model.ContractEvent;
-import org.tallystick.model.LedgerException;
-import org.tallystick.model.Receipt;
 import org.tallystick.model.SafeText;
 import org.tallystick.node.SettingException;
 import org.tallystick.spring.ListenerPositions.Cursor;
@@ -54,8 +47,7 @@ abstract sealed class ListenerRunner implements Runnable permits NodeListenerRun
     private Cursor cursor;
 
     /** State shared by all listeners of an application. */
-    record ListenerContext(
-            ListenerPositions positions, ListenerWarnings warnings, CountDownLatch stopping) {}
+    record ListenerContext(ListenerPositions positions, ListenerWarnings warnings, CountDownLatch stopping) {}
 
     ListenerRunner(LedgerEventListener listener, Object bean, Method declared, ListenerContext context) {
         Class<?> beanType = AopProxyUtils.ultimateTargetClass(bean);

@@ -1,6 +1,5 @@
 package org.tallystick.spring;
 
-import java.util.concurrent.Executor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -11,6 +10,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
@@ -73,7 +73,7 @@ final class ModulithOutbox implements LedgerOutbox, SmartLifecycle, LedgerMeters
             EventPublicationRepository repository,
             TransactionOperations transactions,
             ApplicationEventPublisher publisher,
- Supplier<Executor> currentScope) {
+            Supplier<Executor> currentScope) {
         this.ledger = ledger;
         this.account = account;
         this.repository = repository;

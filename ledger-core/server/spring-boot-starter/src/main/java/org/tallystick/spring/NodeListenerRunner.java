@@ -1,14 +1,7 @@
 package org.tallystick.spring;
 
 import java.lang.reflect.Method;
-import java.lang.reflect.UndeclaredThrowableException;
-import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import org.springframework.aop.framework.AopProxyUtils;
-import org.springframework.core.ResolvableType;
-import org.springframework.util.ReflectionUtils;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.api.ChainCursor.Status;
@@ -21,11 +14,7 @@ import org.tallystick.contract.Event;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Receipt;
-import org.tallystick.model.SafeText;
-import org.tallystick.node.SettingException;
 import org.tallystick.spring.ListenerPositions.Cursor;
-import org.tallystick.support.Backoff;
-import org.tallystick.support.ThrottledLogger;
 
 /** Reads a listener's events from the blocks of the application's own node, which keeps those that the listener still needs. */
 final class NodeListenerRunner extends ListenerRunner {
@@ -112,7 +101,7 @@ final class NodeListenerRunner extends ListenerRunner {
 
     private Optional<ChainCursor> reportAhead(ChainCursor position) {
         report("it has seen block " + position.height() + ", but this node has only block "
-                                + ledger.head().height());
+                + ledger.head().height());
         return Optional.empty();
     }
 
@@ -128,7 +117,8 @@ final class NodeListenerRunner extends ListenerRunner {
         while (!isStopping()) {
             if (seen.nextHeight() > ledger.head().height()) {
                 recovered();
-                if (++idlePolls % POLLS_BETWEEN_CHECKS == 0 && !(isCursorStored() && statusOf(seen).isOnChain())) {
+                if (++idlePolls % POLLS_BETWEEN_CHECKS == 0
+                        && !(isCursorStored() && statusOf(seen).isOnChain())) {
                     return;
                 }
                 pause(POLL_MS);

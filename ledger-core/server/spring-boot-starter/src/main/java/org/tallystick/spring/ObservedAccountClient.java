@@ -1,6 +1,5 @@
 package org.tallystick.spring;
 
-import org.springframework.util.StringUtils;
 import io.micrometer.observation.Observation;
 import java.time.Duration;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.springframework.util.StringUtils;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallBatch;
 import org.tallystick.api.CallOutcome;
@@ -107,7 +107,9 @@ record ObservedAccountClient(AccountClient delegate, LedgerClient ledger, CallOb
     private Observation describe(Call<?> call) {
         return call instanceof CallBatch
                 ? describe(BatchContract.ID, BatchContract.Batch.class.getSimpleName())
-                : describe(ledger.codecs().codec(call.getClass()).id(), call.getClass().getSimpleName());
+                : describe(
+                        ledger.codecs().codec(call.getClass()).id(),
+                        call.getClass().getSimpleName());
     }
 
     private Observation describe(ContractId contract, String call) {
@@ -176,7 +178,10 @@ record ObservedAccountClient(AccountClient delegate, LedgerClient ledger, CallOb
     }
 
     private static void stop(Observation observation, Throwable failure) {
-        observation.lowCardinalityKeyValue("outcome", outcomeOf(failure)).error(failure).stop();
+        observation
+                .lowCardinalityKeyValue("outcome", outcomeOf(failure))
+                .error(failure)
+                .stop();
     }
 
     private static String outcomeOf(Throwable failure) {

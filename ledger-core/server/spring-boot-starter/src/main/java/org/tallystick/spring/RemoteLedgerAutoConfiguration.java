@@ -1,11 +1,10 @@
 package org.tallystick.spring;
 
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import java.util.Optional;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
-import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -30,7 +29,13 @@ import org.tallystick.node.SettingException;
 @AutoConfiguration
 @ConditionalOnProperty(name = "tallystick.enabled", matchIfMissing = true)
 @Conditional(RemoteLedgerAutoConfiguration.HasGateways.class)
-@Import({CallObservations.class, ContractBeans.class, BeanClasses.class, ListenerWarnings.class, LedgerMeters.OfClient.class})
+@Import({
+    CallObservations.class,
+    ContractBeans.class,
+    BeanClasses.class,
+    ListenerWarnings.class,
+    LedgerMeters.OfClient.class
+})
 final class RemoteLedgerAutoConfiguration {
     private static final String PROPERTY = StarterProperties.PREFIX + StarterProperties.CLIENT_GATEWAYS.key();
 
@@ -56,7 +61,11 @@ final class RemoteLedgerAutoConfiguration {
     /** A client without a key reads what the gateways make public. A key that is configured must exist. */
     @Bean
     @ConditionalOnMissingBean(LedgerClient.class)
-    RemoteLedger remoteLedger(NodeSettings settings, List<Contract<?>> contracts, Environment environment, Optional<CallObservations> observations) {
+    RemoteLedger remoteLedger(
+            NodeSettings settings,
+            List<Contract<?>> contracts,
+            Environment environment,
+            Optional<CallObservations> observations) {
         String chainId = StarterProperties.text(environment, StarterProperties.CLIENT_CHAIN_ID);
         String[] gateways = StarterProperties.list(environment, StarterProperties.CLIENT_GATEWAYS)
                 .toArray(String[]::new);
@@ -72,7 +81,14 @@ final class RemoteLedgerAutoConfiguration {
                             : client.signIn(AccountId.fromHex(id), List.of(settings.account())));
         }
         observations.ifPresent(present -> client.accountDecorator(present::observe));
-        return client.connect();
+        if (StarterProperties.flag(environment, StarterProperties.CLIENT_ALLOW_STALE_READS)) {
+            client.allowStaleReads();
+        }
+        if (StarterProperties.flag(environment, StarterProperties.CLIENT_TRUST_GATEWAYS)) {
+            client.trustGateways();
+        }
+        client.headers(StarterProperties.map(environment, StarterProperties.CLIENT_HEADERS));
+        return checked(settings, StarterProperties.CLIENT_HEADERS, client::connect); // it validates them
     }
 
     private static <T> T checked(NodeSettings settings, Setting property, Supplier<T> use) {
@@ -87,14 +103,18 @@ final class RemoteLedgerAutoConfiguration {
     @Bean
     @Lazy
     @ConditionalOnMissingBean
-    AccountClient remoteLedgerAccount(LedgerClient ledger, NodeSettings settings, Optional<CallObservations> observations) {
+    AccountClient remoteLedgerAccount(
+            LedgerClient ledger, NodeSettings settings, Optional<CallObservations> observations) {
         AccountClient account = settings.client(ledger);
         return observations.map(present -> present.observe(ledger, account)).orElse(account);
     }
 
     @Bean
     LedgerListeners ledgerListeners(
-            ConfigurableListableBeanFactory beans, LedgerClient ledger, ListenerWarnings warnings, BeanClasses classes) {
+            ConfigurableListableBeanFactory beans,
+            LedgerClient ledger,
+            ListenerWarnings warnings,
+            BeanClasses classes) {
         return new LedgerListeners(beans, ledger, warnings, classes);
     }
 }

@@ -107,16 +107,19 @@ final class RemoteListenerRunner extends ListenerRunner {
     /** Only a mismatch at the last handled event shows that the listener has written something that must be undone. */
     private void onEnd(Throwable cause, ChainCursor from) {
         if (cause instanceof BlocksPrunedException pruned) {
-            throw new ListenerException("its gateways have pruned blocks that it has not read; add one that has them, or"
-                    + " delete its row in listener_positions to resume from block " + pruned.firstRetained()
-                    + " without the events in between");
+            throw new ListenerException(
+                    "its gateways have pruned blocks that it has not read; add one that has them, or"
+                            + " delete its row in listener_positions to resume from block " + pruned.firstRetained()
+                            + " without the events in between");
         } else if (!(cause instanceof HistoryMismatchException)) {
             throw explained(cause);
         }
-        Optional<ChainCursor> mark = Optional.of(from).filter(start -> cursor().scanned().equals(Optional.of(start)));
+        Optional<ChainCursor> mark =
+                Optional.of(from).filter(start -> cursor().scanned().equals(Optional.of(start)));
         if (mark.isPresent() && mark.equals(lostMark)) {
-            throw new ListenerException("the ledger has lost block " + from.height() + ", and pruned the one of its last"
-                    + " event; delete what it has written and its row in listener_positions");
+            throw new ListenerException(
+                    "the ledger has lost block " + from.height() + ", and pruned the one of its last"
+                            + " event; delete what it has written and its row in listener_positions");
         } else if (mark.isPresent()) {
             lostMark = mark;
         } else if (from.equals(cursor().handled()) && from.hash().isPresent()) {
@@ -136,7 +139,9 @@ final class RemoteListenerRunner extends ListenerRunner {
 
     /** The client's messages, unlike the listener's, are safe to report. */
     private static RuntimeException explained(Throwable cause) {
-        return cause instanceof LedgerException ? new ListenerException(cause.getMessage()) : new CompletionException(cause);
+        return cause instanceof LedgerException
+                ? new ListenerException(cause.getMessage())
+                : new CompletionException(cause);
     }
 
     /** A subscription, and the events that it has received for the listener. */

@@ -1,6 +1,7 @@
 package org.tallystick.spring;
 
 import java.util.List;
+import java.util.Map;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
@@ -38,9 +39,33 @@ final class StarterProperties {
     /** A hash. */
     static final Setting CLIENT_CHAIN_ID =
             Setting.of("client.chain-id", "", "The id of the ledger behind those gateways");
+    /** A map, whose keys follow the property's name. */
+    static final Setting CLIENT_HEADERS = Setting.of(
+            "client.headers",
+            "",
+            "HTTP headers for every request to those gateways, each as client.headers.NAME=VALUE");
+    /** A boolean. */
+    static final Setting CLIENT_ALLOW_STALE_READS = Setting.of(
+            "client.allow-stale-reads",
+            "false",
+            "Whether to read from a node that is cut off or behind, if none is in sync");
+    /** A boolean. */
+    static final Setting CLIENT_TRUST_GATEWAYS = Setting.of(
+            "client.trust-gateways",
+            "false",
+            "Whether to accept the outcome of a write from a gateway without a proof");
 
-    static final List<Setting> ALL =
-            List.of(ENABLED, PROPOSE_RELEASES, CLI, SQL_SCHEMA, SQL_CONTRACTS, CLIENT_GATEWAYS, CLIENT_CHAIN_ID);
+    static final List<Setting> ALL = List.of(
+            ENABLED,
+            PROPOSE_RELEASES,
+            CLI,
+            SQL_SCHEMA,
+            SQL_CONTRACTS,
+            CLIENT_GATEWAYS,
+            CLIENT_CHAIN_ID,
+            CLIENT_HEADERS,
+            CLIENT_ALLOW_STALE_READS,
+            CLIENT_TRUST_GATEWAYS);
 
     private StarterProperties() {}
 
@@ -49,6 +74,18 @@ final class StarterProperties {
                 .bind(PREFIX + property.key(), String.class)
                 .orElse(property.preset())
                 .strip();
+    }
+
+    static boolean flag(Environment environment, Setting property) {
+        return Binder.get(environment)
+                .bind(PREFIX + property.key(), Boolean.class)
+                .orElse(Boolean.valueOf(property.preset()));
+    }
+
+    static Map<String, String> map(Environment environment, Setting property) {
+        return Binder.get(environment)
+                .bind(PREFIX + property.key(), Bindable.mapOf(String.class, String.class))
+                .orElse(Map.of());
     }
 
     static List<String> list(Environment environment, Setting property) {

@@ -48,8 +48,9 @@ class CallObservationsTest {
 
     @Test
     void soAreThoseOfARemoteClient(@TempDir Path directory) {
-        Hosts.withGateway(directory).withBean(Till.class).run(node -> traced(Hosts.clientOf(node, directory))
-                .run(this::assertWritesAreTraced));
+        Hosts.withGateway(directory)
+                .withBean(Till.class)
+                .run(node -> traced(Hosts.clientOf(node, directory)).run(this::assertWritesAreTraced));
     }
 
     private void assertWritesAreTraced(ApplicationContext context) {
@@ -60,10 +61,13 @@ class CallObservationsTest {
         AccountClient own = ledger.account(context.getBean(NodeSettings.class).account());
         List<CompletableFuture<?>> writes = new ArrayList<>();
 
-        traces.request("chained", () -> writes.add(bean.withIdempotencyKey("first")
-                .call(new Till.Sell(1, 100))
-                .thenCompose(sold -> own.call(CallBatch.of(new Till.Sell(2, 100))))
-                .thenCompose(sold -> own.callInOrderForOutcomes(List.of(new Till.Sell(3, 100), new Till.Sell(4, 0))))));
+        traces.request(
+                "chained",
+                () -> writes.add(bean.withIdempotencyKey("first")
+                        .call(new Till.Sell(1, 100))
+                        .thenCompose(sold -> own.call(CallBatch.of(new Till.Sell(2, 100))))
+                        .thenCompose(sold ->
+                                own.callInOrderForOutcomes(List.of(new Till.Sell(3, 100), new Till.Sell(4, 0))))));
         for (String request : List.of("one", "two", "three")) { // these share transactions
             traces.request(request, () -> {
                 writes.add(ledger.log("notes").as(bean).append(request));

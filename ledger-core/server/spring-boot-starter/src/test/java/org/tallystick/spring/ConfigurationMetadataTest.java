@@ -68,7 +68,9 @@ class ConfigurationMetadataTest {
     }
 
     private static String typeOf(Setting setting) {
-        if (setting.is(Setting.Trait.LIST)) {
+        if (setting.equals(StarterProperties.CLIENT_HEADERS)) {
+            return "java.util.Map<java.lang.String,java.lang.String>";
+        } else if (setting.is(Setting.Trait.LIST)) {
             return "java.util.List<java.lang.String>";
         } else if (setting.preset().matches("true|false")) {
             return "java.lang.Boolean";

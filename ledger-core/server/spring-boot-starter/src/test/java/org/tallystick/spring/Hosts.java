@@ -3,7 +3,6 @@ package org.tallystick.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import org.tallystick.gateway.bootstrap.HttpGateway;
 import java.nio.file.Path;
 import java.time.Duration;
 import javax.sql.DataSource;
@@ -14,6 +13,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 
 /** Test applications with a {@link Bell}, whose listeners write the numbers they receive to the {@code notes} table. */
 final class Hosts {
@@ -47,7 +47,8 @@ final class Hosts {
                 .withConfiguration(
                         AutoConfigurations.of(LedgerAutoConfiguration.class, RemoteLedgerAutoConfiguration.class))
                 .withPropertyValues(
-                        "tallystick.client.gateways=" + node.service(HttpGateway.class).orElseThrow().uri(),
+                        "tallystick.client.gateways="
+                                + node.service(HttpGateway.class).orElseThrow().uri(),
                         "tallystick.client.chain-id=" + node.chainId(),
                         "tallystick.directory=" + directory);
     }

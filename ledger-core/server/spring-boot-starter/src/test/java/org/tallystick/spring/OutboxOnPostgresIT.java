@@ -276,12 +276,16 @@ class OutboxOnPostgresIT {
                     .initializers(context -> context.getBeanFactory().registerSingleton("traces", traces.registry))
                     .run(SalesProcess.arguments(database, ledger(), directory).toArray(String[]::new));
 
-            traces.request("checkout", () -> service.getBean(TransactionTemplate.class)
-                    .executeWithoutResult(transaction ->
-                            service.getBean(LedgerOutbox.class).call("traced", new Till.Sell(1, 100))));
+            traces.request(
+                    "checkout",
+                    () -> service.getBean(TransactionTemplate.class)
+                            .executeWithoutResult(transaction ->
+                                    service.getBean(LedgerOutbox.class).call("traced", new Till.Sell(1, 100))));
 
             awaitIncompleteRows(0);
-            assertThat(traces.childrenOf("checkout")).extracting(MutableSpan::name).containsExactly("till.sell");
+            assertThat(traces.childrenOf("checkout"))
+                    .extracting(MutableSpan::name)
+                    .containsExactly("till.sell");
         }
     }
 

@@ -2,13 +2,20 @@ package org.tallystick.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerClient;
 import org.tallystick.gateway.bootstrap.HttpGateway;
@@ -27,9 +34,59 @@ class RemoteLedgerStarterTest {
             Hosts.clientOf(withNode, directory).run(context -> {
                 assertThat(context).hasSingleBean(LedgerClient.class).doesNotHaveBean(Ledger.class);
                 Hosts.ring(context, 7);
-                assertThat(context.getBean(LedgerClient.class).latestBlock().join().height()).isPositive();
+                assertThat(context.getBean(LedgerClient.class)
+                                .latestBlock()
+                                .join()
+                                .height())
+                        .isPositive();
             });
         });
+    }
+
+    @Test
+    void thePropertiesReachTheClient(@TempDir Path directory) throws IOException {
+        Set<String> keys = ConcurrentHashMap.newKeySet();
+        HttpServer apiGateway = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        apiGateway.createContext("/", exchange -> {
+            keys.add(String.valueOf(exchange.getRequestHeaders().getFirst("X-Api-Key")));
+            exchange.sendResponseHeaders(503, -1);
+            exchange.close();
+        });
+        apiGateway.start();
+        try {
+            Hosts.withGateway(directory).run(node -> {
+                ApplicationContextRunner client = Hosts.clientOf(node, directory);
+                String gateways = "tallystick.client.gateways=http://127.0.0.1:"
+                        + apiGateway.getAddress().getPort() + ","
+                        + node.getBean(Ledger.class)
+                                .service(HttpGateway.class)
+                                .orElseThrow()
+                                .uri();
+                client.withPropertyValues(
+                                gateways,
+                                "tallystick.client.headers.X-Api-Key=a, b",
+                                "tallystick.client.trust-gateways=true")
+                        .run(context -> assertFlags(context, true, false));
+                client.withPropertyValues("tallystick.client.allow-stale-reads=true")
+                        .run(context -> assertFlags(context, false, true));
+                client.withPropertyValues("tallystick.client.headers.Host=secret")
+                        .run(context -> assertThat(new LedgerFailureAnalyzer()
+                                        .analyze(context.getStartupFailure())
+                                        .getAction())
+                                .startsWith("Change tallystick.client.headers")
+                                .doesNotContain("secret"));
+            });
+        } finally {
+            apiGateway.stop(0);
+        }
+
+        assertThat(keys).containsExactly("a, b");
+    }
+
+    private static void assertFlags(ApplicationContext context, boolean trustsGateways, boolean allowsStaleReads) {
+        assertThat(context.getBean(LedgerClient.class))
+                .extracting("session.settings.trustsGateways", "session.settings.allowsStaleReads")
+                .containsExactly(trustsGateways, allowsStaleReads);
     }
 
     @Test

@@ -63,7 +63,8 @@ class RemoteListenerTest {
     }
 
     private static void awaitProblem(ApplicationContext service, String listener, String text) {
-        awaitThat(() -> service.getBean(LedgerListeners.class).failing().get(listener).contains(text));
+        awaitThat(() ->
+                service.getBean(LedgerListeners.class).failing().get(listener).contains(text));
     }
 
     @Test
@@ -77,10 +78,13 @@ class RemoteListenerTest {
                 awaitNotes(database, 1L, 2L, 3L, 4L);
             }));
             node.getBean(AccountClient.class) // more than the queue holds, and many in one block
-                    .callInOrder(LongStream.rangeClosed(5, 60).mapToObj(Bell.Ring::new).toList())
+                    .callInOrder(LongStream.rangeClosed(5, 60)
+                            .mapToObj(Bell.Ring::new)
+                            .toList())
                     .join();
 
-            service.run(restarted -> awaitNotes(database, LongStream.rangeClosed(1, 60).boxed().toArray(Long[]::new)));
+            service.run(restarted ->
+                    awaitNotes(database, LongStream.rangeClosed(1, 60).boxed().toArray(Long[]::new)));
         });
     }
 
@@ -88,25 +92,32 @@ class RemoteListenerTest {
     void aFailureIsRolledBackReportedAndRetried() {
         AtomicBoolean isBroken = new AtomicBoolean(true);
         MeterRegistry meters = new SimpleMeterRegistry();
-        Hosts.withGateway(directory).run(node -> service(node)
-                .withBean(FailingClerk.class, sql, isBroken)
-                .withBean(MeterRegistry.class, () -> meters)
-                .run(service -> {
-                    ring(service, 1, 2, 3);
-                    awaitThat(() -> meters.get("tallystick.listeners.failing").gauge().value() == 1);
-                    awaitNotes(database, 1L);
+        Hosts.withGateway(directory)
+                .run(node -> service(node)
+                        .withBean(FailingClerk.class, sql, isBroken)
+                        .withBean(MeterRegistry.class, () -> meters)
+                        .run(service -> {
+                            ring(service, 1, 2, 3);
+                            awaitThat(() -> meters.get("tallystick.listeners.failing")
+                                            .gauge()
+                                            .value()
+                                    == 1);
+                            awaitNotes(database, 1L);
 
-                    isBroken.set(false);
+                            isBroken.set(false);
 
-                    awaitNotes(database, 1L, 2L, 3L);
-                    awaitThat(() -> service.getBean(LedgerListeners.class).failing().isEmpty());
-                }));
+                            awaitNotes(database, 1L, 2L, 3L);
+                            awaitThat(() -> service.getBean(LedgerListeners.class)
+                                    .failing()
+                                    .isEmpty());
+                        }));
     }
 
     @Test
     void aListenerThatHasHandledALostEventIsResetIfItCanBeAndElseWaits() {
         Hosts.withGateway(directory).run(node -> {
-            ApplicationContextRunner service = service(node).withBean(Clerk.class).withBean(TidyClerk.class);
+            ApplicationContextRunner service =
+                    service(node).withBean(Clerk.class).withBean(TidyClerk.class);
             ring(node, 1);
             service.run(first -> awaitNotes(database, -1L, 1L));
             sql.update("insert into notes values (-9), (9)");
@@ -117,7 +128,8 @@ class RemoteListenerTest {
                 awaitProblem(restarted, "clerk", "the ledger has lost block");
                 awaitNotes(database, -2L, -1L, 1L, 9L);
 
-                sql.execute("delete from notes where number > 0; delete from listener_positions where listener = 'clerk'");
+                sql.execute(
+                        "delete from notes where number > 0; delete from listener_positions where listener = 'clerk'");
                 awaitNotes(database, -2L, -1L, 1L, 2L);
             });
         });
@@ -143,30 +155,37 @@ class RemoteListenerTest {
 
     @Test
     void aQuietListenerStaysAheadOfPruningAndOneThatWasStoppedIsReported() {
-        Hosts.withGateway(directory).withPropertyValues("tallystick.keep-blocks=256").run(node -> {
-            Ledger ledger = node.getBean(Ledger.class);
-            ApplicationContextRunner quiet = service(node).withBean(Clerk.class);
-            ApplicationContextRunner both = quiet.withBean(TidyClerk.class);
-            ring(node, 1);
-            both.run(first -> awaitNotes(database, -1L, 1L));
-            long lastEvent = ledger.head().height();
-            quiet.run(running -> {
-                while (ledger.chain().firstRetained() <= lastEvent + 1) {
-                    ledger.log("other").as(node.getBean(AccountClient.class)).append("no event of the bell").join();
-                }
-                String mark = "select scanned_height from listener_positions where listener = 'clerk'";
-                awaitThat(() -> sql.queryForObject(mark, Long.class) > ledger.head().height() - 100);
-            });
-            ring(node, 2);
+        Hosts.withGateway(directory)
+                .withPropertyValues("tallystick.keep-blocks=256")
+                .run(node -> {
+                    Ledger ledger = node.getBean(Ledger.class);
+                    ApplicationContextRunner quiet = service(node).withBean(Clerk.class);
+                    ApplicationContextRunner both = quiet.withBean(TidyClerk.class);
+                    ring(node, 1);
+                    both.run(first -> awaitNotes(database, -1L, 1L));
+                    long lastEvent = ledger.head().height();
+                    quiet.run(running -> {
+                        while (ledger.chain().firstRetained() <= lastEvent + 1) {
+                            ledger.log("other")
+                                    .as(node.getBean(AccountClient.class))
+                                    .append("no event of the bell")
+                                    .join();
+                        }
+                        String mark = "select scanned_height from listener_positions where listener = 'clerk'";
+                        awaitThat(() -> sql.queryForObject(mark, Long.class)
+                                > ledger.head().height() - 100);
+                    });
+                    ring(node, 2);
 
-            both.run(restarted -> {
-                awaitProblem(restarted, "tidy", "delete its row in listener_positions");
-                awaitNotes(database, -1L, 1L, 2L);
-                assertThat(restarted.getBean(LedgerListeners.class).failing()).containsOnlyKeys("tidy");
+                    both.run(restarted -> {
+                        awaitProblem(restarted, "tidy", "delete its row in listener_positions");
+                        awaitNotes(database, -1L, 1L, 2L);
+                        assertThat(restarted.getBean(LedgerListeners.class).failing())
+                                .containsOnlyKeys("tidy");
 
-                sql.update("delete from listener_positions where listener = 'tidy'");
-                awaitNotes(database, -2L, -1L, 1L, 2L);
-            });
-        });
+                        sql.update("delete from listener_positions where listener = 'tidy'");
+                        awaitNotes(database, -2L, -1L, 1L, 2L);
+                    });
+                });
     }
 }

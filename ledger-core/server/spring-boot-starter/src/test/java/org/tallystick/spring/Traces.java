@@ -38,12 +38,16 @@ final class Traces extends SpanHandler implements AutoCloseable {
     List<MutableSpan> childrenOf(String request) {
         MutableSpan parent = named(request);
         return spans.stream()
-                .filter(span -> span.traceId().equals(parent.traceId()) && parent.id().equals(span.parentId()))
+                .filter(span ->
+                        span.traceId().equals(parent.traceId()) && parent.id().equals(span.parentId()))
                 .toList();
     }
 
     MutableSpan named(String name) {
-        return spans.stream().filter(span -> span.name().equals(name)).findFirst().orElseThrow();
+        return spans.stream()
+                .filter(span -> span.name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Override

@@ -214,12 +214,29 @@ public final class SoloLedger {
 
     /** Opens such a node, optionally as an attachment custodian. */
     public static Ledger open(NodeConfig config, Retention retention, Optional<CustodianSetup> custodian) {
-        return NodeSupervisor.open(config, retention, List.of(), List.of(), List.of(), custodian, false, false, (ledger, account) -> account);
+        return NodeSupervisor.open(
+                config,
+                retention,
+                List.of(),
+                List.of(),
+                List.of(),
+                custodian,
+                false,
+                false,
+                (ledger, account) -> account);
     }
 
     /** Opens it as a node that resumes automatically after a disk failure. */
     public Ledger openWithAutoRecovery() {
         return NodeSupervisor.open(
-                config(), Retention.ARCHIVE, onStoreCorruption, List.of(), List.of(), Optional.empty(), true, false, (ledger, account) -> account);
+                config(),
+                Retention.ARCHIVE,
+                onStoreCorruption,
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                true,
+                false,
+                (ledger, account) -> account);
     }
 }
