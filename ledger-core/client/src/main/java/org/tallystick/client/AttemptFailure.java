@@ -94,7 +94,7 @@ final class AttemptFailure extends Exception {
             boolean isUnsent = cause.getCause() instanceof CertificateException;
             return new AttemptFailure(Kind.UNAVAILABLE, "UNREACHABLE", detail, 0, !isUnsent, Duration.ZERO);
         }
-        boolean isUnconnected = cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException;
+        boolean isUnconnected = isUnconnected(cause);
         return new AttemptFailure(
                 Kind.UNAVAILABLE,
                 "UNREACHABLE",
@@ -102,6 +102,10 @@ final class AttemptFailure extends Exception {
                 0,
                 !isUnconnected,
                 Duration.ZERO);
+    }
+
+    static boolean isUnconnected(Throwable cause) {
+        return cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException;
     }
 
     /** Classifies a response with a status other than 200. */

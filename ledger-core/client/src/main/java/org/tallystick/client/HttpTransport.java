@@ -1,6 +1,7 @@
 package org.tallystick.client;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
@@ -23,6 +25,7 @@ import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.support.Scheduler;
+import org.tallystick.support.internal.Throwables;
 
 /** The JDK's HTTP client, with a limit on the time and size of a whole response, and with a way to close it. Thread-safe. */
 final class HttpTransport implements AutoCloseable {
@@ -33,6 +36,8 @@ final class HttpTransport implements AutoCloseable {
 
     private final NodeRuntime runtime;
     private final Executor executor;
+    private final Executor blocking;
+    private final AddressFailover addresses;
     private final HttpClient http;
     private final Optional<Thread> selector;
     private final Set<CompletableFuture<?>> exchanges = new HashSet<>(); // guarded by this
@@ -51,10 +56,13 @@ final class HttpTransport implements AutoCloseable {
     HttpTransport(NodeRuntime runtime, Executor executor, Optional<SSLContext> tls, Duration connectTimeout) {
         this.runtime = runtime;
         this.executor = executor;
+        this.blocking = runtime.callbacks("http"); // host name lookups block
+        this.addresses = new AddressFailover(blocking, runtime::nanoTime, connectTimeout.dividedBy(4));
         HttpClient.Builder builder = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(connectTimeout)
-                .executor(runtime.callbacks("http")); // host name lookups block
+                .proxy(addresses)
+                .executor(blocking);
         tls.ifPresent(builder::sslContext);
         this.http = builder.build();
         this.selector = selectorOf(http);
@@ -105,7 +113,19 @@ final class HttpTransport implements AutoCloseable {
         if (isClosed) {
             return CompletableFuture.failedFuture(new LedgerClosedException());
         }
-        CompletableFuture<HttpResponse<T>> exchange = http.sendAsync(request, handler);
+        long startedAtNanos = runtime.nanoTime();
+        CompletableFuture<HttpResponse<T>> exchange = http.sendAsync(
+                        request, handler) // its stages pass on a cancellation
+                .exceptionallyAsync(
+                        failure -> {
+                            Throwable cause = Throwables.unwrap(failure);
+                            if (AttemptFailure.isUnconnected(cause)
+                                    || (cause instanceof IOException && addresses.hasDetour(request.uri()))) {
+                                addresses.onFailure(request.uri(), startedAtNanos);
+                            }
+                            throw new CompletionException(cause);
+                        },
+                        blocking);
         exchanges.add(exchange);
         exchange.whenCompleteAsync((response, failure) -> forget(exchange), executor);
         return exchange;
@@ -124,6 +144,7 @@ final class HttpTransport implements AutoCloseable {
             open = List.copyOf(exchanges);
         }
         open.forEach(exchange -> exchange.cancel(true));
+        addresses.close();
         try {
             HttpClient.class.getMethod("shutdownNow").invoke(http);
         } catch (ReflectiveOperationException beforeJava21) {
