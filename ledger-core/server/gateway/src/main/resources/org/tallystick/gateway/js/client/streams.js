@@ -191,7 +191,7 @@ export class ResumingStream {
   constructor(connection, kind, options) {
     this.#connection = connection;
     this.#kind = kind;
-    this.#options = copyOptions(options, ['contract', 'name', 'signal', 'onConnection', 'patience']);
+    this.#options = copyOptions(options, ['contract', 'name', 'signal', 'onConnection', 'onPosition', 'patience']);
     this.#position = options.from;
   }
 
