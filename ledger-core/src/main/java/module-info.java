@@ -79,7 +79,6 @@ module org.tallystick.core {
     exports org.tallystick.internal.contract to
             org.tallystick.attachments,
             org.tallystick.cli,
-            org.tallystick.client,
             org.tallystick.gateway,
             org.tallystick.testkit;
     exports org.tallystick.internal.crypto to

@@ -12,7 +12,7 @@ import org.tallystick.contract.store.KeyValueContract.KeyChanged;
 import org.tallystick.contract.store.KeyValueContract.VersionMismatch;
 import org.tallystick.contract.store.StoreRecords;
 import org.tallystick.contract.store.WriteAccess;
-import org.tallystick.internal.contract.StoreListener;
+import org.tallystick.support.internal.StoreListener;
 import org.tallystick.internal.text.TextBounds;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;

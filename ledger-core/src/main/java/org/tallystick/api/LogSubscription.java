@@ -7,7 +7,7 @@ import org.tallystick.contract.store.LogContract;
 import org.tallystick.contract.store.LogContract.Appended;
 import org.tallystick.contract.store.LogEntry;
 import org.tallystick.contract.store.StoreRecords;
-import org.tallystick.internal.contract.StoreListener;
+import org.tallystick.support.internal.StoreListener;
 import org.tallystick.model.LedgerException;
 
 /**

@@ -11,7 +11,7 @@ import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.LogContract;
-import org.tallystick.internal.contract.StoreListener;
+import org.tallystick.support.internal.StoreListener;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
 

@@ -1,4 +1,4 @@
-package org.tallystick.internal.contract;
+package org.tallystick.support.internal;
 
 import java.util.function.Consumer;
 
