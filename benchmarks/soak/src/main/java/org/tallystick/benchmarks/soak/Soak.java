@@ -1,5 +1,6 @@
 package org.tallystick.benchmarks.soak;
 
+import org.tallystick.benchmarks.soak.clients.ClientsSoak;
 import org.tallystick.benchmarks.soak.hostile.HostileSoak;
 import org.tallystick.benchmarks.soak.mixed.MixedSoak;
 import picocli.CommandLine;
@@ -16,6 +17,7 @@ import picocli.CommandLine;
             JoinSoak.class,
             AgeSoak.class,
             MixedSoak.class,
+            ClientsSoak.class,
             ErasureSoak.class,
             HostileSoak.class
         })

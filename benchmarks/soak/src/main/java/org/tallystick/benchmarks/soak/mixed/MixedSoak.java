@@ -18,6 +18,7 @@ import org.tallystick.api.ChainCursor;
 import org.tallystick.api.Subscription;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
+import org.tallystick.benchmarks.fixture.PacedTask;
 import org.tallystick.benchmarks.fixture.ProcessUsage;
 import org.tallystick.benchmarks.fixture.TemporaryDirectory;
 import org.tallystick.benchmarks.soak.mixed.Criterion.Reading;

@@ -1,0 +1,96 @@
+package org.tallystick.benchmarks.soak.clients;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.LedgerClient;
+import org.tallystick.benchmarks.fixture.PacedTask;
+import org.tallystick.client.RemoteLedger;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.node.cluster.LocalCluster;
+
+/** The clients of one process, and the threads that run their workloads. Not thread-safe. */
+final class ClientGroup implements AutoCloseable {
+    /** Shorter than the longest fault, so that some transactions expire. */
+    private static final Duration VALIDITY = Duration.ofSeconds(20);
+
+    private final SoakNetwork network;
+    private final LocalCluster cluster;
+    private final HistoryFile history;
+    private final List<PacedTask> tasks = new ArrayList<>();
+    private final List<RecordedWatch> watches = new ArrayList<>();
+    private final List<RemoteLedger> connections = new ArrayList<>();
+
+    /** Stops all tasks at once, since closing one waits for its step. */
+    private volatile boolean isFinished;
+
+    ClientGroup(SoakNetwork network, LocalCluster cluster, HistoryFile history) {
+        this.network = network;
+        this.cluster = cluster;
+        this.history = history;
+    }
+
+    SoakNetwork network() {
+        return network;
+    }
+
+    RemoteLedger.Builder builder(List<URI> gateways) {
+        return RemoteLedger.builder(GenesisCodec.chainId(cluster.genesis())).gateways(gateways);
+    }
+
+    /** Returns a connection that closes with this group. */
+    RemoteLedger connect(RemoteLedger.Builder builder) {
+        RemoteLedger connection = builder.connect();
+        connections.add(connection);
+        return connection;
+    }
+
+    /** A client has the same account after a restart. */
+    SoakClient client(String name, LedgerClient ledger, Optional<SeededBug> bug) {
+        AccountClient account = ledger.account(cluster.accountKey(name)).withValidity(VALIDITY);
+        return new SoakClient(ledger, account, new SessionRecorder(history, name), network, bug);
+    }
+
+    /** Each workload has a thread, so that one which waits for a quorum does not stop the reads. */
+    void startAllWorkloads(SoakClient client) {
+        ReadWorkload reads = new ReadWorkload(client);
+        repeat(client, WriteWorkload.PERIOD, new WriteWorkload(client)::writeBurst);
+        repeat(client, ReadWorkload.PERIOD, reads::read);
+        repeat(client, ReadWorkload.SYNCHRONIZING_PERIOD, reads::readAfterBarrier);
+        repeat(client, ReadWorkload.SYNCHRONIZING_PERIOD, reads::readAfterToken);
+        repeat(client, ProofWorkload.PERIOD, new ProofWorkload(client)::prove);
+        watch(client, new StoreWatch(client));
+        watch(client, new LogWatch(client));
+    }
+
+    void repeat(SoakClient client, Duration period, Runnable step) {
+        PacedTask.Action unlessFinished = () -> {
+            if (!isFinished) {
+                step.run();
+            }
+        };
+        tasks.add(new PacedTask(client.name(), period, unlessFinished, client.recorder()::reportError));
+    }
+
+    void watch(SoakClient client, RecordedWatch watch) {
+        watches.add(watch);
+        repeat(client, RecordedWatch.PERIOD, watch::step);
+    }
+
+    /** Lets the operations in progress end, and the subscriptions catch up. Call it once all faults are over. */
+    void finish() {
+        isFinished = true;
+        tasks.forEach(PacedTask::close);
+        watches.forEach(RecordedWatch::drain);
+    }
+
+    @Override
+    public void close() {
+        isFinished = true;
+        connections.forEach(RemoteLedger::close);
+        tasks.forEach(PacedTask::close);
+    }
+}

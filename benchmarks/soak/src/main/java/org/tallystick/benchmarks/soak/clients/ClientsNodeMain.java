@@ -1,0 +1,60 @@
+package org.tallystick.benchmarks.soak.clients;
+
+import java.net.InetAddress;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.Retention;
+import org.tallystick.gateway.GatewayLimits;
+import org.tallystick.gateway.bootstrap.HttpGateway;
+import org.tallystick.node.cluster.LocalCluster;
+import org.tallystick.p2p.NettyTransport;
+
+/** A validator that prunes, with a gateway and an embedded client. It responds to each command of {@link SoakProcesses} with one line. */
+final class ClientsNodeMain {
+    private ClientsNodeMain() {}
+
+    /** Takes the cluster's directory, the node's index, the ports of {@link PeerLinks#portsOf}, and the {@link SoakNetwork}. */
+    public static void main(String[] args) throws IOException {
+        int index = Integer.parseInt(args[1]);
+        SoakNetwork network = SoakNetwork.parse(List.of(args).subList(3, args.length));
+        try (LocalCluster cluster = LocalCluster.attach(Path.of(args[0]));
+                HistoryFile history = new HistoryFile(network.history());
+                Ledger ledger = open(cluster, index, args[2], network.gateways().get(index));
+                ClientGroup group = new ClientGroup(network, cluster, history)) {
+            SoakClient client = group.client(SoakNetwork.embeddedClient(index), ledger, Optional.empty());
+            ChangeRecorder changes = new ChangeRecorder(ledger, history);
+            group.repeat(client, ChangeRecorder.PERIOD, changes::catchUp);
+            SoakProcesses.serve(command -> {
+                switch (command) {
+                    case START -> group.startAllWorkloads(client);
+                    case FINISH -> group.finish();
+                    case REPORT -> changes.recordTotals();
+                    case PING -> {}
+                }
+            });
+        }
+    }
+
+    private static Ledger open(LocalCluster cluster, int index, String ports, URI gateway) {
+        List<InetSocketAddress> links = Stream.of(ports.split(",", -1))
+                .map(port -> new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(port)))
+                .toList();
+        GatewayLimits limits = GatewayLimits.DEFAULT;
+        return cluster.builder(index)
+                .transport(NettyTransport.listen(cluster.address(index))
+                        .announce("127.0.0.1", links.get(0).getPort())
+                        .bootstrap(links.subList(1, links.size())))
+                .retention(Retention.ofBlocks(Retention.MIN_BLOCKS))
+                .service(HttpGateway.listen(gateway.getHost(), gateway.getPort())
+                        .publicScope("")
+                        // All clients have one address, and would share its rate limit.
+                        .limits(new GatewayLimits(limits.connections(), 100 * limits.workMillis(), limits.timeout())))
+                .open();
+    }
+}

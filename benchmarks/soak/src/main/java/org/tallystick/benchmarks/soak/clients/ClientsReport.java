@@ -1,0 +1,119 @@
+package org.tallystick.benchmarks.soak.clients;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.benchmarks.soak.clients.checker.GuaranteeViolation;
+import org.tallystick.benchmarks.soak.clients.checker.HistoryChecker;
+
+/** The verdict on a history: the checker's violations, divided into those of seeded bugs and real ones. */
+final class ClientsReport {
+    static final int MIN_OPERATIONS = 20_000;
+
+    private static final int MAX_EXAMPLES = 20;
+
+    /** A run proves nothing about an operation that has never succeeded. */
+    private static final List<String> FUNCTIONS = List.of(
+            "append",
+            "put",
+            "create",
+            "call",
+            "get",
+            "size",
+            "head",
+            "as-of",
+            "barrier",
+            "token",
+            "adopt",
+            "proof",
+            "first-proof",
+            "subscribe",
+            "drain");
+
+    private final Map<String, Map<String, Long>> outcomes;
+    private final Map<String, Long> faults = new TreeMap<>();
+    private final Map<String, Long> seeded = new TreeMap<>();
+    private final List<GuaranteeViolation> violations;
+    private final long events;
+    private final long prunedBlocks;
+
+    ClientsReport(HistoryChecker checker, Map<LyingGateway.GatewayLie, Long> lies) {
+        Set<String> buggy = Stream.of(SeededBug.values()).map(SeededBug::client).collect(Collectors.toSet());
+        Predicate<String> isCorrect = client -> !buggy.contains(client) && !client.equals(HistoryChecker.NEMESIS);
+        List<GuaranteeViolation> all = checker.violations();
+        violations = all.stream()
+                .filter(violation -> !buggy.contains(violation.client()))
+                .toList();
+        outcomes = checker.outcomes(isCorrect);
+        events = checker.events(isCorrect);
+        prunedBlocks = checker.prunedBlocks();
+        for (SeededBug bug : SeededBug.values()) {
+            seeded.put(
+                    SoakNetwork.label(bug), all.stream().filter(bug::isFoundBy).count());
+        }
+        Map<String, Map<String, Long>> injected = checker.outcomes(HistoryChecker.NEMESIS::equals);
+        Stream.concat(Stream.of(Nemesis.NodeFault.values()).map(SoakNetwork::label), Stream.of(Nemesis.KILL_CLIENTS))
+                .forEach(fault -> faults.put(fault, successes(injected, fault)));
+        for (LyingGateway.GatewayLie lie : LyingGateway.GatewayLie.values()) {
+            faults.put(SoakNetwork.label(lie), lies.getOrDefault(lie, 0L));
+        }
+    }
+
+    private static long successes(Map<String, Map<String, Long>> counts, String function) {
+        return counts.getOrDefault(function, Map.of()).getOrDefault("ok", 0L);
+    }
+
+    private long operations() {
+        return outcomes.values().stream()
+                .flatMap(counts -> counts.values().stream())
+                .mapToLong(Long::longValue)
+                .sum();
+    }
+
+    /** Returns why the run has failed; empty if it has passed. */
+    List<String> failures() {
+        List<String> failures = new ArrayList<>();
+        violations.stream()
+                .limit(MAX_EXAMPLES)
+                .forEach(violation ->
+                        failures.add(violation.guarantee() + " " + violation.client() + ": " + violation.evidence()));
+        namesOfZeros(seeded).forEach(bug -> failures.add("the seeded bug " + bug + " was not found"));
+        namesOfZeros(faults).forEach(fault -> failures.add("the fault " + fault + " was never injected"));
+        FUNCTIONS.stream()
+                .filter(function -> successes(outcomes, function) == 0)
+                .forEach(function -> failures.add("no operation " + function + " has succeeded"));
+        if (prunedBlocks == 0) {
+            failures.add("a node has pruned no block");
+        }
+        if (operations() < MIN_OPERATIONS) {
+            failures.add("the history has " + operations() + " operations, and needs " + MIN_OPERATIONS);
+        }
+        return failures;
+    }
+
+    private static List<String> namesOfZeros(Map<String, Long> counts) {
+        return counts.keySet().stream().filter(name -> counts.get(name) == 0).toList();
+    }
+
+    /** Returns the fields of the JSON result. */
+    Map<String, Object> fields() {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("operations", operations());
+        fields.put("violations", violations.size());
+        fields.put("seeded", seeded.size());
+        fields.put("seeded_found", seeded.size() - namesOfZeros(seeded).size());
+        fields.put("events", events);
+        fields.put("pruned_blocks", prunedBlocks);
+        fields.put("faults", faults);
+        fields.put("outcomes", outcomes);
+        fields.put("seeded_violations", seeded);
+        fields.put("failures", failures());
+        return fields;
+    }
+}

@@ -1,0 +1,259 @@
+package org.tallystick.benchmarks.soak.clients;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.tallystick.api.ProofRequest;
+import org.tallystick.api.ProofResult;
+import org.tallystick.api.Rejection;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.codec.CanonicalReader;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.internal.remote.WireCodec;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Outcome;
+import org.tallystick.model.Receipt;
+import org.tallystick.model.Transaction;
+import org.tallystick.proof.Claim;
+import org.tallystick.proof.Proof;
+
+/** An HTTP proxy in front of a gateway, which lies about some submissions and proofs, and passes on everything else. Thread-safe. */
+final class LyingGateway implements AutoCloseable {
+    private static final String ROUTES = "/v1/encoded/";
+    private static final String MIN_HEIGHT_HEADER = "ledger-min-height";
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final int MAX_WITHHOLDING_MILLIS = 1_500;
+
+    /** Each kind of lie about a submission is told for one in this many. */
+    private static final int SUBMISSION_ODDS = 20;
+
+    private final URI target;
+    private final HttpServer server;
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final Set<CompletableFuture<?>> withheld = ConcurrentHashMap.newKeySet();
+    private final Map<AccountId, WireCodec.SubmitAnswer> lastSuccesses = new ConcurrentHashMap<>();
+    private final Map<ProofRequest.Subject, ProofResult> firstProofs = new ConcurrentHashMap<>();
+    private final Consumer<GatewayLie> lies;
+
+    /** What the gateway does to a request. */
+    enum GatewayLie {
+        /** Discards a transaction, and responds with the receipt and proof of an earlier one under the new id. */
+        FORGED_SUCCESS,
+        /** Submits a transaction, and replaces the outcome in its receipt with a failure. */
+        FORGED_FAILURE,
+        /** Refuses a transaction, and submits it later. */
+        FALSE_REFUSAL,
+        /** Claims that another transaction has used the sequence number, and submits it later. */
+        FALSE_CONFLICT,
+        /** Submits a transaction, and closes the connection. */
+        LOST_RESPONSE,
+        /** Responds with the first proof that it has seen of the subject, and the current height. */
+        REPLAYED_PROOF
+    }
+
+    /** The consumer is told each lie, on any thread. */
+    LyingGateway(URI target, Consumer<GatewayLie> lies) throws IOException {
+        this.target = target;
+        this.lies = lies;
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.setExecutor(threads);
+        server.createContext("/", this::handle);
+        server.start();
+    }
+
+    URI uri() {
+        return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+    }
+
+    /** Waits until every withheld transaction has been submitted, and has its outcome. */
+    void awaitLateSubmissions() {
+        withheld.forEach(CompletableFuture::join);
+    }
+
+    /** A failure closes the connection. */
+    private void handle(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            Bytes body = Bytes.wrap(exchange.getRequestBody().readAllBytes());
+            switch (exchange.getRequestURI().getPath().replace(ROUTES, "")) {
+                case "submissions" -> exchange.sendResponseHeaders(413, -1); // the client then sends them one by one
+                case "transactions" -> onSubmission(exchange, body);
+                case "proofs" -> onProofRequest(exchange, body);
+                default -> relay(exchange, forward(exchange, body));
+            }
+        } catch (MalformedException e) {
+            throw new IOException(e);
+        }
+    }
+
+    private void onSubmission(HttpExchange exchange, Bytes body) throws IOException, MalformedException {
+        Transaction transaction = TransactionCodec.decode(body).body();
+        Hash id = TransactionCodec.id(transaction);
+        int draw = ThreadLocalRandom.current().nextInt(SUBMISSION_ODDS);
+        WireCodec.SubmitAnswer earlier = lastSuccesses.get(transaction.sender());
+        if (draw == 0 && earlier != null) {
+            lie(
+                    exchange,
+                    GatewayLie.FORGED_SUCCESS,
+                    forge(earlier, id, earlier.result().receiptOrThrow().outcome()));
+        } else if (draw == 1) {
+            refuse(exchange, body, GatewayLie.FALSE_REFUSAL, Rejection.Reason.QUOTA_EXCEEDED);
+        } else if (draw == 2) {
+            refuse(exchange, body, GatewayLie.FALSE_CONFLICT, Rejection.Reason.SEQUENCE_USED);
+        } else {
+            HttpResponse<byte[]> response = forward(exchange, body);
+            Optional<WireCodec.SubmitAnswer> success = successIn(response, id);
+            success.ifPresent(answer -> lastSuccesses.put(transaction.sender(), answer));
+            if (draw == 3 && success.isPresent()) {
+                Outcome failure = new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES);
+                lie(exchange, GatewayLie.FORGED_FAILURE, forge(success.get(), id, failure));
+            } else if (draw == 4) {
+                lies.accept(GatewayLie.LOST_RESPONSE);
+            } else {
+                relay(exchange, response);
+            }
+        }
+    }
+
+    private static Optional<WireCodec.SubmitAnswer> successIn(HttpResponse<byte[]> response, Hash id)
+            throws MalformedException {
+        return response.statusCode() != 200
+                ? Optional.empty()
+                : Optional.of(WireCodec.readSubmitAnswer(contentOf(response), id))
+                        .filter(answer -> answer.result() instanceof SubmitResult.Final done
+                                && done.receipt().succeeded());
+    }
+
+    /** Changes a genuine receipt. Half of the forgeries keep its proof, with the valid certificate. */
+    private static Consumer<CanonicalWriter> forge(WireCodec.SubmitAnswer genuine, Hash id, Outcome outcome) {
+        Receipt real = genuine.result().receiptOrThrow();
+        Receipt forged =
+                new Receipt(id, real.height(), real.index(), outcome, real.resourcesUsed(), List.of(), real.salt());
+        if (genuine.proof().isEmpty() || ThreadLocalRandom.current().nextBoolean()) {
+            return out -> WireCodec.write(new SubmitResult.Final(forged), out);
+        }
+        Proof proof = genuine.proof().get();
+        Claim claim = new Claim.Ended(forged, ((Claim.Ended) proof.claims().get(0)).path());
+        return out -> WireCodec.writeProvenReceipt(
+                new Proof(proof.steps(), proof.attested(), proof.certificate(), proof.ancestor(), List.of(claim)), out);
+    }
+
+    private void refuse(HttpExchange exchange, Bytes body, GatewayLie lie, Rejection.Reason reason)
+            throws IOException, MalformedException {
+        HttpRequest request = copyOf(exchange, body);
+        long delay = ThreadLocalRandom.current().nextInt(MAX_WITHHOLDING_MILLIS);
+        withheld.add(new CompletableFuture<Boolean>()
+                .completeOnTimeout(true, delay, TimeUnit.MILLISECONDS)
+                .thenCompose(due -> http.sendAsync(request, HttpResponse.BodyHandlers.discarding()))
+                .handle((response, failure) -> true));
+        lie(exchange, lie, out -> WireCodec.write(new SubmitResult.Rejected(new Rejection(reason, "a lie")), out));
+    }
+
+    private void onProofRequest(HttpExchange exchange, Bytes body) throws IOException, MalformedException {
+        ProofRequest.Subject subject =
+                WireCodec.readProofRequest(CanonicalReader.of(body)).subject();
+        ProofResult old = firstProofs.get(subject);
+        if (old != null && ThreadLocalRandom.current().nextBoolean()) {
+            lie(exchange, GatewayLie.REPLAYED_PROOF, out -> WireCodec.write(old, out));
+            return;
+        }
+        HttpResponse<byte[]> response = forward(exchange, body);
+        if (response.statusCode() == 200
+                && WireCodec.readProofResult(contentOf(response)) instanceof ProofResult.Created created) {
+            firstProofs.putIfAbsent(subject, created);
+        }
+        relay(exchange, response);
+    }
+
+    /** Responds with the node's current envelope, so that only the content gives the lie away. */
+    private void lie(HttpExchange exchange, GatewayLie lie, Consumer<CanonicalWriter> content)
+            throws IOException, MalformedException {
+        HttpResponse<byte[]> current = send(HttpRequest.newBuilder(target.resolve(ROUTES + "head"))
+                .timeout(TIMEOUT)
+                .build());
+        WireCodec.Envelope envelope = WireCodec.readEnvelope(new CanonicalReader(current.body()));
+        lies.accept(lie);
+        respond(
+                exchange,
+                200,
+                WireCodec.encode(out -> {
+                            WireCodec.write(envelope, out);
+                            content.accept(out);
+                        })
+                        .toArray());
+    }
+
+    private static CanonicalReader contentOf(HttpResponse<byte[]> response) throws MalformedException {
+        CanonicalReader in = new CanonicalReader(response.body());
+        WireCodec.readEnvelope(in);
+        return in;
+    }
+
+    private HttpResponse<byte[]> forward(HttpExchange exchange, Bytes body) throws IOException {
+        return send(copyOf(exchange, body));
+    }
+
+    private HttpRequest copyOf(HttpExchange exchange, Bytes body) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(
+                        target.resolve(exchange.getRequestURI().toString()))
+                .timeout(TIMEOUT)
+                .method(exchange.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(body.toArray()));
+        for (String name : List.of(MIN_HEIGHT_HEADER, "content-type")) {
+            Optional.ofNullable(exchange.getRequestHeaders().getFirst(name))
+                    .ifPresent(value -> request.header(name, value));
+        }
+        return request.build();
+    }
+
+    private HttpResponse<byte[]> send(HttpRequest request) throws IOException {
+        try {
+            return http.send(request, HttpResponse.BodyHandlers.ofByteArray());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the gateway is closed", e);
+        }
+    }
+
+    private static void relay(HttpExchange exchange, HttpResponse<byte[]> response) throws IOException {
+        response.headers().map().forEach((name, values) -> {
+            if (name.startsWith("ledger-") || name.equals("retry-after")) {
+                exchange.getResponseHeaders().put(name, values);
+            }
+        });
+        respond(exchange, response.statusCode(), response.body());
+    }
+
+    private static void respond(HttpExchange exchange, int status, byte[] body) throws IOException {
+        exchange.sendResponseHeaders(status, body.length);
+        exchange.getResponseBody().write(body);
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+        threads.shutdownNow();
+    }
+}

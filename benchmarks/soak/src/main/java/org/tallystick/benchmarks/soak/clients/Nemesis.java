@@ -1,0 +1,104 @@
+package org.tallystick.benchmarks.soak.clients;
+
+import static org.tallystick.benchmarks.Output.printLine;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.tallystick.benchmarks.soak.clients.checker.HistoryChecker;
+
+/** Injects one node fault at a time, each kind in turn, and kills the remote clients in the middle of every second one. */
+final class Nemesis {
+    static final String KILL_CLIENTS = "kill-clients";
+
+    private static final Duration CALM = Duration.ofSeconds(6);
+    private static final int MIN_FAULT_MILLIS = 4_000;
+    private static final int MAX_FAULT_MILLIS = 12_000;
+
+    /** Longer than a node needs to notice that it is cut off, and than a remote client waits for a gateway that is behind. */
+    private static final int STALL_MILLIS = 25_000;
+
+    private final SoakProcesses processes;
+    private final PeerLinks links;
+    private final SessionRecorder recorder;
+    private final SplittableRandom random;
+
+    /** A fault, and the number of nodes that it affects. Two nodes leave no quorum. */
+    enum NodeFault {
+        STALL_ONE(1),
+        KILL_ONE(1),
+        PAUSE_ONE(1),
+        SPLIT_IN_HALF(2),
+        DISCONNECT_ONE(1),
+        KILL_TWO(2);
+
+        private final int nodes;
+
+        NodeFault(int nodes) {
+            this.nodes = nodes;
+        }
+    }
+
+    Nemesis(SoakProcesses processes, PeerLinks links, HistoryFile history, long seed) {
+        this.processes = processes;
+        this.links = links;
+        this.recorder = new SessionRecorder(history, HistoryChecker.NEMESIS);
+        this.random = new SplittableRandom(seed);
+    }
+
+    /** Starts faults for a duration, but each kind at least once, and returns once the last one is over. */
+    void run(Duration duration) throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        TimeUnit.MILLISECONDS.sleep(2 * CALM.toMillis());
+        for (int round = 0; round < NodeFault.values().length || System.nanoTime() - start < duration.toNanos(); round++) {
+            NodeFault fault = NodeFault.values()[round % NodeFault.values().length];
+            int first = round == 0 ? SoakNetwork.FIRST_VICTIM : random.nextInt(SoakNetwork.NODES);
+            List<Integer> nodes = IntStream.range(first, first + fault.nodes)
+                    .mapToObj(node -> node % SoakNetwork.NODES)
+                    .toList();
+            printLine(
+                    "%3d s: %s %s",
+                    TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start), SoakNetwork.label(fault), nodes);
+            inject(fault, nodes, round % 2 == 1);
+            TimeUnit.MILLISECONDS.sleep(CALM.toMillis());
+        }
+    }
+
+    private void inject(NodeFault fault, List<Integer> nodes, boolean killsClients)
+            throws IOException, InterruptedException {
+        int millis = fault == NodeFault.STALL_ONE ? STALL_MILLIS : random.nextInt(MIN_FAULT_MILLIS, MAX_FAULT_MILLIS);
+        List<String> operations =
+                new ArrayList<>(List.of(recorder.invoke(SoakNetwork.label(fault), Map.of("nodes", nodes))));
+        List<Integer> killed = new ArrayList<>();
+        switch (fault) {
+            case STALL_ONE, SPLIT_IN_HALF -> links.partition(Set.copyOf(nodes), false);
+            case DISCONNECT_ONE -> links.partition(Set.copyOf(nodes), true);
+            case PAUSE_ONE -> processes.signal(nodes.get(0), "STOP");
+            case KILL_ONE, KILL_TWO -> killed.addAll(nodes);
+        }
+        killed.forEach(processes::kill);
+        TimeUnit.MILLISECONDS.sleep(millis / 2);
+        if (killsClients) {
+            operations.add(recorder.invoke(KILL_CLIENTS, Map.of()));
+            processes.kill(SoakProcesses.CLIENTS);
+        }
+        TimeUnit.MILLISECONDS.sleep(millis / 2);
+        links.heal();
+        if (fault == NodeFault.PAUSE_ONE) {
+            processes.signal(nodes.get(0), "CONT");
+        }
+        killed.forEach(processes::spawn);
+        if (killsClients) {
+            processes.spawn(SoakProcesses.CLIENTS);
+        }
+        processes.tell(SoakProcesses.ProcessCommand.START, killed);
+        processes.tell(SoakProcesses.ProcessCommand.START, killsClients ? List.of(SoakProcesses.CLIENTS) : List.of());
+        operations.forEach(id -> recorder.record("ok", id, Map.of()));
+    }
+}

@@ -1,0 +1,146 @@
+package org.tallystick.benchmarks.soak.clients;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.CallResult;
+import org.tallystick.api.KeyValueStore;
+import org.tallystick.api.RevertedException;
+import org.tallystick.api.SubmitException;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.contract.store.LogContract;
+import org.tallystick.support.internal.Throwables;
+
+/**
+ * Writes bursts of unique values without waiting in between. Half of the writes have an idempotency key. These are stored in an
+ * outbox first, and repeated until they succeed, also by the next process. Not thread-safe.
+ */
+final class WriteWorkload {
+    static final Duration PERIOD = Duration.ofMillis(400);
+
+    private static final int MAX_BURST = 8;
+
+    /** One in this many acknowledged writes stays in the outbox, as if the application's own commit had failed. */
+    private static final int LOST_ACKNOWLEDGEMENT_ODDS = 8;
+
+    /** All clients race to create the same key for this long. */
+    private static final long CONTENDED_KEY_MILLIS = 2_000;
+
+    private final SoakClient client;
+    private final String outboxFile;
+    private final List<PlannedWrite> outbox = new ArrayList<>();
+
+    /** The log's key is empty. */
+    private record PlannedWrite(String function, String key, String value, boolean isKeyed) {
+        static PlannedWrite parse(String line) {
+            String[] words = line.split(" ", -1);
+            return new PlannedWrite(words[0], words[1], words[2], true);
+        }
+
+        String toLine() {
+            return function + " " + key + " " + value;
+        }
+    }
+
+    WriteWorkload(SoakClient client) {
+        this.client = client;
+        this.outboxFile = client.name() + ".outbox";
+        client.network().load(outboxFile).stream().map(PlannedWrite::parse).forEach(outbox::add);
+    }
+
+    void writeBurst() {
+        Random random = ThreadLocalRandom.current();
+        List<PlannedWrite> burst = new ArrayList<>(outbox);
+        for (int count = 1 + random.nextInt(MAX_BURST); count > 0 && burst.size() < 2 * MAX_BURST; count--) {
+            burst.add(plan(random));
+        }
+        client.network()
+                .store(
+                        outboxFile,
+                        burst.stream()
+                                .filter(PlannedWrite::isKeyed)
+                                .map(PlannedWrite::toLine)
+                                .toList());
+        List<CompletableFuture<Boolean>> decided =
+                burst.stream().map(this::send).toList();
+        outbox.clear();
+        for (int i = 0; i < burst.size(); i++) {
+            boolean isDone = decided.get(i).join() && random.nextInt(LOST_ACKNOWLEDGEMENT_ODDS) != 0;
+            if (burst.get(i).isKeyed() && !isDone) {
+                outbox.add(burst.get(i));
+            }
+        }
+    }
+
+    void callOnce() {
+        send(new PlannedWrite("call", "", client.recorder().nextId(), false)).join();
+    }
+
+    private PlannedWrite plan(Random random) {
+        String value = client.recorder().nextId();
+        boolean isKeyed = random.nextBoolean();
+        return switch (random.nextInt(12)) {
+            case 0 -> new PlannedWrite("call", "", value, isKeyed);
+            case 1 ->
+                new PlannedWrite(
+                        "create", "contended/" + System.currentTimeMillis() / CONTENDED_KEY_MILLIS, value, isKeyed);
+            case 2, 3, 4, 5 -> new PlannedWrite("put", SoakNetwork.randomKeyOf(client.name()), value, isKeyed);
+            default -> new PlannedWrite("append", "", value, isKeyed);
+        };
+    }
+
+    /** Completes with whether the ledger has decided the write. */
+    private CompletableFuture<Boolean> send(PlannedWrite write) {
+        SessionRecorder recorder = client.recorder();
+        String id = recorder.invoke(
+                write.function(), Map.of("key", write.key(), "value", write.value(), "keyed", write.isKeyed()));
+        return SessionRecorder.bounded(start(write, id)).handle((result, failure) -> {
+            if (failure == null) {
+                recorder.record(result.isPresent() ? "ok" : "fail", id, result.orElse(Map.of()));
+            } else {
+                recorder.recordFailure(hasNoEffect(Throwables.unwrap(failure)) ? "fail" : "info", id, failure);
+            }
+            return failure == null;
+        });
+    }
+
+    /** Completes with the fields of the result; empty if another client has created the key first. */
+    private CompletableFuture<Optional<Map<String, Long>>> start(PlannedWrite write, String attemptId) {
+        AccountClient account = write.isKeyed()
+                ? client.account()
+                        .withIdempotencyKey(client.has(SeededBug.NEW_KEY_ON_RETRY) ? attemptId : write.value())
+                : client.account();
+        KeyValueStore store = client.store().as(account);
+        if (write.function().equals("create")) {
+            return store.compareAndSet(write.key(), KeyValueStore.ABSENT, write.value())
+                    .thenApply(isCreated -> isCreated ? Optional.of(Map.of()) : Optional.empty());
+        } else if (write.function().equals("put")) {
+            return store.put(write.key(), write.value()).thenApply(WriteWorkload::atPosition);
+        }
+        CompletableFuture<Long> index = write.function().equals("call") || client.has(SeededBug.CONCURRENT_APPENDS)
+                ? account.call(new LogContract.Append(SoakNetwork.NAME, write.value()))
+                        .thenApply(CallResult::value)
+                : client.log().as(account).append(write.value());
+        return index.thenApply(appended -> atPosition(appended + 1));
+    }
+
+    private static Optional<Map<String, Long>> atPosition(long position) {
+        return Optional.of(Map.of("position", position));
+    }
+
+    private boolean hasNoEffect(Throwable failure) {
+        if (failure instanceof SubmitException unfinished) {
+            SubmitResult result = unfinished.result();
+            return !(result instanceof SubmitResult.Indeterminate)
+                    || (client.has(SeededBug.TRUSTS_REFUSALS)
+                            && result.refusal().isPresent());
+        }
+        return failure instanceof RevertedException;
+    }
+}
