@@ -51,6 +51,7 @@
     <module>ledger-core/client</module>
     <module>ledger-core/extensions/signers</module>
     <module>ledger-core/extensions/jackson</module>
+    <module>ledger-core/extensions/kafka</module>
     <module>ledger-core/processor</module>
     <module>examples/municipality/certificates</module>
     <module>ledger-core/extensions/anchor</module>
@@ -127,6 +128,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.0</jspecify.version>
+    <kafka.version>4.3.2</kafka.version>
     <netty.version>4.2.18.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
     <!-- The libraries are compiled with the oldest, and then run with all later ones of 3 and 4; programs take the newest. -->
@@ -136,6 +138,7 @@
     <sqlite.version>3.53.4.0</sqlite.version>
     <asm.version>9.9.1</asm.version>
     <micrometer.version>1.15.12</micrometer.version>
+    <modulith.version>1.4.13</modulith.version>
     <spring.version>6.2.19</spring.version>
     <spring-boot.version>3.5.16</spring-boot.version>
     <newest.spring-boot.version>4.2.0</newest.spring-boot.version>
@@ -277,6 +280,12 @@
       </dependency>
       <dependency>
         <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
         <artifactId>tallystick-anchor</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -299,6 +308,11 @@
       <dependency>
         <groupId>org.tallystick</groupId>
         <artifactId>tallystick-jackson</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-kafka</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -768,6 +782,7 @@
       </properties>
       <modules>
         <module>examples/acceptance</module>
+        <module>ledger-core/extensions/kafka/tests</module>
       </modules>
       <build>
         <plugins>
@@ -917,6 +932,7 @@
       </properties>
       <modules>
         <module>examples/acceptance</module>
+        <module>ledger-core/extensions/kafka/tests</module>
       </modules>
       <build>
         <plugins>

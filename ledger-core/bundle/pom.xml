@@ -27,6 +27,10 @@
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-kafka</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
       <artifactId>tallystick-cli</artifactId>
     </dependency>
     <dependency>
@@ -97,6 +101,7 @@
                 <collect from="ledger-core/extensions/signers" as="signers" />
                 <collect from="ledger-core/extensions/anchor" as="anchor" />
                 <collect from="ledger-core/extensions/jackson" as="jackson" />
+                <collect from="ledger-core/extensions/kafka" as="kafka" />
                 <collect from="ledger-core/extensions/ballot" as="ballot" />
                 <collect from="ledger-core/server/node" as="node" />
                 <collect from="ledger-core/server/embedded" as="tallystick" artifact="tallystick" />
@@ -108,6 +113,7 @@
                 <collect from="ledger-core/server/gateway" as="gateway" />
                 <collect from="consensus" as="consensus" />
                 <placeholder as="attachments" />
+                <placeholder as="kafka" />
                 <placeholder as="processor" />
                 <placeholder as="cli" />
                 <!-- A published pom names no test dependency, and no module that is not published. -->

@@ -17,7 +17,6 @@
   <properties>
     <test.processes>2</test.processes>
     <flyway.version>11.7.2</flyway.version>
-    <modulith.version>1.4.13</modulith.version>
     <!-- Spring's classes name annotations that it does not bring; ours name Spring's, which the application brings. -->
     <lint.of.module>,-classfile,-exports</lint.of.module>
   </properties>
@@ -286,6 +285,23 @@
 
   <build>
     <plugins>
+      <plugin>
+        <!-- The Kafka connector's tests run the sales service. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>example/sales/**</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>

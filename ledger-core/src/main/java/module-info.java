@@ -150,6 +150,7 @@ module org.tallystick.core {
             org.tallystick.cli,
             org.tallystick.gateway,
             org.tallystick.jackson,
+            org.tallystick.kafka,
             org.tallystick.node,
             org.tallystick.projection,
             org.tallystick.relay,
