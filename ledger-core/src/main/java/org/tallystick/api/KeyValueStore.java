@@ -12,11 +12,11 @@ import org.tallystick.contract.store.KeyValueContract.KeyChanged;
 import org.tallystick.contract.store.KeyValueContract.VersionMismatch;
 import org.tallystick.contract.store.StoreRecords;
 import org.tallystick.contract.store.WriteAccess;
-import org.tallystick.support.internal.StoreListener;
 import org.tallystick.internal.text.TextBounds;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.proof.KeyValueProof;
+import org.tallystick.support.internal.StoreListener;
 
 /**
  * A named key-value store on a ledger; see {@link LedgerClient#keyValueStore}. The first account that writes to a name owns the

@@ -61,7 +61,7 @@ public interface Ledger extends LedgerClient {
     LedgerConfig config();
 
     @Override
-    default CompletableFuture<Long> firstRetained() {
+    default CompletableFuture<Long> firstRetainedHeight() {
         return CompletableFuture.completedFuture(chain().firstRetained());
     }
 

@@ -91,7 +91,7 @@ public interface LedgerClient extends AutoCloseable {
     CompletableFuture<BlockRef> latestBlock();
 
     /** Returns the lowest height at which a subscription can {@linkplain ChainCursor#startAt start}. A remote client asks one gateway. */
-    CompletableFuture<Long> firstRetained();
+    CompletableFuture<Long> firstRetainedHeight();
 
     /**
      * Waits until this client's reads include every block that was final on any node when this method was called, like etcd's

@@ -7,8 +7,8 @@ import org.tallystick.contract.store.LogContract;
 import org.tallystick.contract.store.LogContract.Appended;
 import org.tallystick.contract.store.LogEntry;
 import org.tallystick.contract.store.StoreRecords;
-import org.tallystick.support.internal.StoreListener;
 import org.tallystick.model.LedgerException;
+import org.tallystick.support.internal.StoreListener;
 
 /**
  * A subscription to a log. It reads all entries from the state, which is never pruned: first the existing ones, page by page,

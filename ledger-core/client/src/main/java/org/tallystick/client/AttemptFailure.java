@@ -47,40 +47,49 @@ final class AttemptFailure extends Exception {
         FAULTY
     }
 
+    /** How far the request has come. */
+    private enum Delivery {
+        /** There was no connection. Only this case does not rest on what the other side says or does. */
+        UNSENT,
+        /** An honest gateway has not processed it. */
+        UNPROCESSED,
+        UNKNOWN
+    }
+
     private final Kind kind;
     private final String reason;
     private final int status;
-    private final boolean mayHaveArrived;
+    private final Delivery delivery;
     private final Duration retryAfter;
 
     private AttemptFailure(
-            Kind kind, String reason, String detail, int status, boolean mayHaveArrived, Duration retryAfter) {
+            Kind kind, String reason, String detail, int status, Delivery delivery, Duration retryAfter) {
         super(SafeText.line(detail, MAX_DETAIL_CHARS), null, false, false);
         this.kind = kind;
         this.reason = SafeText.line(reason, MAX_DETAIL_CHARS);
         this.status = status;
-        this.mayHaveArrived = mayHaveArrived;
+        this.delivery = delivery;
         this.retryAfter = retryAfter;
     }
 
     /** The gateway has the request, but no result yet. */
     static AttemptFailure unfinished(String reason, String detail) {
-        return new AttemptFailure(Kind.UNAVAILABLE, reason, detail, 0, true, Duration.ZERO);
+        return new AttemptFailure(Kind.UNAVAILABLE, reason, detail, 0, Delivery.UNKNOWN, Duration.ZERO);
     }
 
     static AttemptFailure invalid(String detail) {
-        return new AttemptFailure(Kind.FAULTY, "INVALID_RESPONSE", detail, 0, true, Duration.ZERO);
+        return new AttemptFailure(Kind.FAULTY, "INVALID_RESPONSE", detail, 0, Delivery.UNKNOWN, Duration.ZERO);
     }
 
     /** A stream has shown that its gateway would refuse a position. */
     static AttemptFailure lostHistory(long height) {
         String detail = "it has another block at height " + height;
-        return new AttemptFailure(Kind.REFUSED, LOST_HISTORY, detail, 0, true, Duration.ZERO);
+        return new AttemptFailure(Kind.REFUSED, LOST_HISTORY, detail, 0, Delivery.UNKNOWN, Duration.ZERO);
     }
 
     static AttemptFailure wrongChain(Hash actual, Hash expected) {
         String detail = "it serves the ledger " + actual + ", not " + expected + "; check the address and the chain id";
-        return new AttemptFailure(Kind.FAULTY, "WRONG_CHAIN", detail, 0, true, Duration.ZERO);
+        return new AttemptFailure(Kind.FAULTY, "WRONG_CHAIN", detail, 0, Delivery.UNKNOWN, Duration.ZERO);
     }
 
     /** Classifies a request without a complete response. */
@@ -91,8 +100,14 @@ final class AttemptFailure extends Exception {
         } else if (cause instanceof SSLHandshakeException) {
             String detail = cause + "; if its certificate is not trusted, see RemoteLedger.Builder.tls";
             // With TLS 1.3, a server can also end the handshake after it has read the request.
-            boolean isUnsent = cause.getCause() instanceof CertificateException;
-            return new AttemptFailure(Kind.UNAVAILABLE, "UNREACHABLE", detail, 0, !isUnsent, Duration.ZERO);
+            boolean isUntrusted = cause.getCause() instanceof CertificateException;
+            return new AttemptFailure(
+                    Kind.UNAVAILABLE,
+                    "UNREACHABLE",
+                    detail,
+                    0,
+                    isUntrusted ? Delivery.UNPROCESSED : Delivery.UNKNOWN,
+                    Duration.ZERO);
         }
         boolean isUnconnected = isUnconnected(cause);
         return new AttemptFailure(
@@ -100,7 +115,7 @@ final class AttemptFailure extends Exception {
                 "UNREACHABLE",
                 isUnconnected ? "no connection; check the address, and that the node runs" : cause.toString(),
                 0,
-                !isUnconnected,
+                isUnconnected ? Delivery.UNSENT : Delivery.UNKNOWN,
                 Duration.ZERO);
     }
 
@@ -123,7 +138,7 @@ final class AttemptFailure extends Exception {
                 reason,
                 detail + remedyFor(reason),
                 status,
-                !isUnprocessed,
+                isUnprocessed ? Delivery.UNPROCESSED : Delivery.UNKNOWN,
                 isStale ? Duration.ZERO : retryAfterIn(reply.headers())); // the address may have other nodes
     }
 
@@ -143,7 +158,7 @@ final class AttemptFailure extends Exception {
 
     /** Returns the same failure as one that is retried. */
     AttemptFailure asUnavailable() {
-        return new AttemptFailure(Kind.UNAVAILABLE, reason, getMessage(), status, mayHaveArrived, retryAfter);
+        return new AttemptFailure(Kind.UNAVAILABLE, reason, getMessage(), status, delivery, retryAfter);
     }
 
     private static String remedyFor(String reason) {
@@ -205,7 +220,12 @@ final class AttemptFailure extends Exception {
 
     /** Whether the node may have processed the request. */
     boolean mayHaveArrived() {
-        return mayHaveArrived;
+        return delivery == Delivery.UNKNOWN;
+    }
+
+    /** Whether even a dishonest gateway cannot have the request. */
+    boolean isUnsent() {
+        return delivery == Delivery.UNSENT;
     }
 
     Duration retryAfter() {

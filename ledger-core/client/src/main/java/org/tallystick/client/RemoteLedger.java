@@ -168,7 +168,7 @@ public final class RemoteLedger implements LedgerClient {
     }
 
     @Override
-    public CompletableFuture<Long> firstRetained() {
+    public CompletableFuture<Long> firstRetainedHeight() {
         return session.forApplication(() -> session.range().thenApply(GatewaySession.ChainRange::firstRetained));
     }
 
@@ -515,7 +515,7 @@ public final class RemoteLedger implements LedgerClient {
          * Like {@link #headers(Map)}, for headers that change, or that only one gateway may see.
          *
          * @param provider is given a gateway's address before each attempt at a request. It must be thread-safe, and may block
-         *     briefly. Its exception fails the request
+         *     briefly. Its exception fails the request; a subscription tries again
          */
         public Builder headers(Function<URI, Map<String, String>> provider) {
             headers = Objects.requireNonNull(provider, "provider");

@@ -93,7 +93,7 @@ final class RemoteSubmission {
                 .conclusiveIf(answer -> answer instanceof SubmitResult.Final || (isConflict(answer) && isCall()))
                 .reportingTo(failure -> {
                     mayBePending = mayBePending || failure.mayHaveArrived();
-                    isDisclosed = isDisclosed || (!isTrusting && failure.status() != 0);
+                    isDisclosed = isDisclosed || (!isTrusting && !failure.isUnsent());
                 });
         CompletableFuture<SubmitResult> response = pauses == 0 ? session.submit(call) : session.write(call);
         response.whenComplete((answer, failure) -> {

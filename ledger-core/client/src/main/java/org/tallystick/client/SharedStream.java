@@ -30,6 +30,7 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.model.Receipt;
 import org.tallystick.support.Backoff;
 import org.tallystick.support.Scheduler;
+import org.tallystick.support.ThrottledLogger;
 
 /**
  * One stream of server-sent events for several subscriptions. It starts at the earliest of their positions, asks for the union of
@@ -40,6 +41,7 @@ import org.tallystick.support.Scheduler;
  * from the others.
  */
 final class SharedStream<E extends Event> {
+    private static final ThrottledLogger LOG = ThrottledLogger.of(SharedStream.class);
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(5));
 
     private final GatewaySession session;
@@ -203,11 +205,18 @@ final class SharedStream<E extends Event> {
                     + session.settings().chainId();
             SubjectFilter filter = SubjectFilter.of(
                     members.stream().map(StreamMember::subjectPrefix).toList());
-            HttpRequest request = gateway.request(
-                    path,
-                    highestSeen(),
-                    /* requiresSync= */ false,
-                    Optional.of(GatewayCall.Payload.binary(filter.encode())));
+            HttpRequest request;
+            try {
+                request = gateway.request(
+                        path,
+                        highestSeen(),
+                        /* requiresSync= */ false,
+                        Optional.of(GatewayCall.Payload.binary(filter.encode())));
+            } catch (RuntimeException e) { // the signer or the provider of headers may work again
+                LOG.warn("cannot prepare the request for a subscription; retrying", e);
+                ownStep(() -> reconnect(false, Duration.ZERO));
+                return;
+            }
             CompletableFuture<HttpResponse<Bytes>> started = session.transport()
                     .start(
                             request,

@@ -122,7 +122,10 @@ final class StreamMember<E extends Event> {
 
     /** Skips what a gateway has itself reported as empty. */
     void resumeAt(GatewayEndpoint gateway) {
-        moveTo(later(position, markers.getOrDefault(gateway, position)));
+        ChainCursor marker = markers.getOrDefault(gateway, position);
+        if (position.isBefore(marker)) {
+            moveTo(marker);
+        }
     }
 
     private void moveTo(ChainCursor scanned) {
@@ -146,7 +149,7 @@ final class StreamMember<E extends Event> {
     boolean onRefused(GatewayEndpoint gateway, AttemptFailure failure, boolean isConclusive) {
         long now = session.runtime().nanoTime();
         isLagging = true;
-        if (lacksPosition(gateway, failure, now) && rewindFor(gateway)) {
+        if (isConclusive && lacksPosition(gateway, failure, now) && rewindFor(gateway)) {
             return true;
         }
         isDelayed = true;
@@ -179,11 +182,14 @@ final class StreamMember<E extends Event> {
         return true;
     }
 
-    /** Takes back a position that comes from a marker, and returns whether it did. */
+    /**
+     * Takes back a position that comes from a marker, and returns whether it did. The application keeps the old one until a
+     * gateway has served the new one, whose block may be pruned.
+     */
     private boolean rewindFor(GatewayEndpoint gateway) {
         ChainCursor refused = position;
         markers.remove(gateway, refused);
-        moveTo(later(afterLastEvent, markers.getOrDefault(gateway, afterLastEvent)));
+        position = later(afterLastEvent, markers.getOrDefault(gateway, afterLastEvent));
         return position.isBefore(refused);
     }
 

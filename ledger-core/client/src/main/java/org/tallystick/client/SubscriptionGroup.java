@@ -110,7 +110,7 @@ final class SubscriptionGroup<E extends Event> {
                         if (!session.isClosed()) {
                             action.run();
                         }
-                    } catch (RuntimeException | Error e) { // such as a signer's
+                    } catch (RuntimeException | Error e) {
                         members.forEach(member -> member.end(e));
                         live.stop();
                         catchUp.stop();

@@ -2,22 +2,30 @@ package org.tallystick.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.tallystick.fixtures.Town.FAMILY;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
+import java.net.http.HttpHeaders;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLHandshakeException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.AccountClient;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.ChainCursor;
+import org.tallystick.api.EventSubscription;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
@@ -25,9 +33,14 @@ import org.tallystick.api.Rejection;
 import org.tallystick.api.Retention;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.api.TransactionStatus;
+import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.contract.store.LogContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.Town;
@@ -39,11 +52,22 @@ import org.tallystick.model.SignedTransaction;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.Proof;
+import org.tallystick.schema.ContractSchema;
 import org.tallystick.testkit.node.NoTransport;
 
 /** Outcomes hold against a lying gateway, and reads do not come from a node that knows it is stale. */
 class RemoteGuaranteesTest extends RemoteFixture {
     private static final ProofRequest OF_A_VALUE = ProofRequest.value(TokenContract.ID, Bytes.utf8("key"));
+
+    /** Has the name of the built-in log, and other records. */
+    public static final class OtherLog extends RecordContract {
+        public record Append(int other) implements Call<Long> {}
+
+        public OtherLog() {
+            super("log", 1);
+            call(Append.class, (append, context) -> 0L);
+        }
+    }
 
     /** Responds without letting the gateway see the request. */
     private void lie(FaultyProxy.ProxiedRequest request, BlockRef head, Consumer<CanonicalWriter> content)
@@ -144,6 +168,120 @@ class RemoteGuaranteesTest extends RemoteFixture {
         assertThat(result.refusal()).contains(lie);
         assertThat(trusting).isEqualTo(new SubmitResult.Rejected(lie));
         assertThat(executed(node)).containsExactly(0L);
+    }
+
+    @Test
+    void onlyAMissingConnectionShowsThatAGatewayLacksATransaction() {
+        HttpHeaders none = HttpHeaders.of(Map.of(), (name, value) -> true);
+        Bytes behind = Bytes.utf8("{\"reason\":\"BEHIND\"}");
+        SSLHandshakeException renegotiated = new SSLHandshakeException("after the request");
+        renegotiated.initCause(new CertificateException());
+
+        assertThat(List.of(
+                        AttemptFailure.of(new HttpTransport.Reply(0, none, behind)),
+                        AttemptFailure.of(new HttpTransport.Reply(403, none, Bytes.EMPTY)),
+                        AttemptFailure.of(renegotiated)))
+                .noneMatch(AttemptFailure::isUnsent);
+        assertThat(AttemptFailure.of(new ConnectException()).isUnsent()).isTrue();
+    }
+
+    @Test
+    void aFalseSchemaDoesNotTurnAProvenSuccessIntoAFailure() throws Exception {
+        first.publicScope("");
+        open(Town.node(directory, genesis -> genesis.contract(LogContract.ID, 1)));
+        List<ContractSchema> schemas = List.of(
+                ContractSchema.parse(new Grants().codec().schema().toJson().replace("\"order\"", "\"forged\"")),
+                new OtherLog().codec().schema());
+        WireCodec.LedgerDescription forged = new WireCodec.LedgerDescription(node.genesis(), node.config(), schemas);
+        FaultyProxy liar = proxy(first);
+        List<RemoteLedger> clients = List.of(connect(liar.uri()), connect(liar.uri()), connect(liar.uri()));
+        liar.on("ledger", request -> request.forge(out -> WireCodec.write(forged, out)));
+        liar.on(
+                "transactions",
+                request -> { // another revision makes the client fetch the schemas
+                    CanonicalReader in = CanonicalReader.of(request.forward());
+                    WireCodec.Envelope real = WireCodec.readEnvelope(in);
+                    Hash id = TransactionCodec.id(
+                            TransactionCodec.decode(request.body()).body());
+                    Proof proof = WireCodec.readSubmitAnswer(in, id).proof().orElseThrow();
+                    request.respond(200, WireCodec.encode(out -> {
+                        WireCodec.write(new WireCodec.Envelope(real.chainId(), real.head(), 777), out);
+                        WireCodec.writeProvenReceipt(proof, out);
+                    }));
+                });
+
+        assertThat(clients.get(0).account(FAMILY).call(grant(0)).join().value()).isZero();
+        assertThat(clients.get(1).account(FAMILY).callInOrder(List.of(grant(1))).join())
+                .hasSize(1);
+        assertThat(clients.get(2)
+                        .log("l")
+                        .as(clients.get(2).account(FAMILY))
+                        .append("paid")
+                        .join())
+                .isZero();
+    }
+
+    @Test
+    void aClosedKeyStopsAnAttemptThatIsStillInFlight() {
+        openPublic();
+        AccountClient account = connect(first.uri()).account(FAMILY);
+        account.withIdempotencyKey("used").call(grant(0)).join();
+
+        account.withIdempotencyKey("closed").call(new BatchContract.CloseKey()).join();
+
+        assertThatThrownBy(account.withIdempotencyKey("closed").call(grant(1))::join)
+                .hasMessageContaining("idempotency key");
+        assertThatThrownBy(account.withIdempotencyKey("used").call(new BatchContract.CloseKey())::join)
+                .hasMessageContaining("idempotency key");
+        assertThat(executed(node)).containsExactly(0L);
+    }
+
+    @Test
+    void aProviderOfHeadersThatFailsOnceDoesNotEndASubscription() {
+        openPublic();
+        Town.call(node, grant(0));
+        AtomicBoolean fails = new AtomicBoolean();
+        RemoteLedger client = keep(builder(first.uri())
+                .headers(gateway -> {
+                    if (fails.getAndSet(false)) {
+                        throw new IllegalStateException("the token service is down");
+                    }
+                    return Map.of();
+                })
+                .connect());
+        CompletableFuture<Object> event = new CompletableFuture<>();
+        fails.set(true);
+
+        CompletableFuture.anyOf(
+                        event,
+                        keep(client.subscribe(Grants.Given.class, ChainCursor.START, event::complete))
+                                .ended())
+                .join();
+
+        assertThat(event).isCompleted();
+    }
+
+    @Test
+    void aQuietSubscriptionKeepsItsPositionWhileTheOnlyGatewayCatchesUp() throws IOException {
+        openPublic();
+        FaultyProxy proxy = proxy(first);
+        RemoteLedger client =
+                keep(builder(proxy.uri()).timeout(Duration.ofSeconds(3)).connect());
+        EventSubscription quiet = keep(client.subscribe(Grants.Given.class, ChainCursor.START, event -> {}));
+        node.account(FAMILY).callForOutcome(new Grants.Withdraw(1)).join();
+        ChainCursor reached = ChainCursor.after(node.head());
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(quiet::position, reached::equals);
+        AtomicInteger refusals = new AtomicInteger();
+
+        proxy.on("", request -> {
+            refusals.incrementAndGet();
+            request.respond(503, Bytes.utf8("{\"reason\":\"BEHIND\"}"));
+        });
+
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> refusals.get() > 6 || !quiet.position().equals(reached));
+        assertThat(quiet.position()).isEqualTo(reached);
     }
 
     @Test

@@ -31,7 +31,7 @@ import org.tallystick.model.Transaction;
 import org.tallystick.support.Experimental;
 
 /**
- * Built-in contract that dispatches atomic batches and scheduled calls to other contracts.
+ * Built-in contract that dispatches atomic batches and scheduled calls to other contracts, and closes idempotency keys.
  *
  * <p>It is stateless, and present on every ledger without a genesis entry. Its transactions get neither an exemption from
  * admission nor reserved capacity. See {@code ledger-core/docs/reference/built-in-contracts.md}.
@@ -145,6 +145,17 @@ public final class BatchContract extends RecordContract {
         }
     }
 
+    /**
+     * Does nothing but use up its idempotency key, so that no attempt with that key that is still in flight can run. It reverts
+     * with {@link Outcome#IDEMPOTENCY_KEY_REUSED} if one has succeeded.
+     */
+    @AllowedWhilePaused
+    @Label(in = "en", value = "Close the idempotency key, so that no call with it can run.")
+    @Label(
+            in = "nl",
+            value = "Sluit de idempotentiesleutel af, zodat geen opdracht met die sleutel nog wordt uitgevoerd.")
+    public record CloseKey() implements Call<Void> {}
+
     /** The contract does not list the call as due, usually because another keeper has already sent it. */
     @Label(in = "en", value = "The call is not due.")
     @Label(in = "nl", value = "De opdracht is niet aan de beurt.")
@@ -234,6 +245,7 @@ public final class BatchContract extends RecordContract {
         labels("nl", BatchLabels.DUTCH);
         call(Batch.class, BatchContract::runAll);
         voidCall(RunDue.class, BatchContract::runDue);
+        voidCall(CloseKey.class, (close, context) -> {});
     }
 
     /** Returns the nested calls of a transaction; empty if it does not call this contract. */

@@ -4,6 +4,7 @@ package org.tallystick.contract.batch;
 final class BatchLabels {
     static final String ENGLISH = """
             batch = several calls
+            closeKey = close an idempotency key
             runDue = run a call that is due
             """;
 
@@ -11,6 +12,7 @@ final class BatchLabels {
             batch = meerdere opdrachten
             call = opdracht
             calls = opdrachten
+            closeKey = idempotentiesleutel afsluiten
             contract = contract
             runDue = geplande opdracht uitvoeren
             """;

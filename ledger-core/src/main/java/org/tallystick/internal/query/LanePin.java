@@ -11,8 +11,8 @@ import org.tallystick.model.Transaction;
  * @param validUntil the latest expiry of all rounds that this pin replaces
  */
 record LanePin(int lane, long minSequence, long roundValidUntil, long validUntil) {
-    /** Allows for a host clock that is ahead of block time. */
-    private static final long CLOCK_SKEW_MILLIS = 5_000;
+    /** Allows for a host clock that is ahead of block time, by twice what a remote client may assume. */
+    private static final long CLOCK_SKEW_MILLIS = 60_000;
 
     static LanePin at(Transaction first) {
         return new LanePin(first.lane(), first.sequence(), first.validUntil(), first.validUntil());

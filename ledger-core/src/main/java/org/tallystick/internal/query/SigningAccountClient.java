@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallBatch;
 import org.tallystick.api.CallOutcome;
+import org.tallystick.api.ContractCodecs;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;
@@ -120,8 +121,9 @@ public record SigningAccountClient(
 
     @Override
     public <R> CompletableFuture<CallOutcome<R>> callForOutcome(Call<R> call) {
+        ContractCodecs codecs = ResolvedCodecs.of(List.of(call), backend.codecs());
         return afterDeposits(List.of(call), () -> callForOutcome(contractOf(call), encode(call)))
-                .thenApply(result -> new CallOutcome<>(result, call, backend.codecs()));
+                .thenApply(result -> new CallOutcome<>(result, call, codecs));
     }
 
     private ContractId contractOf(Call<?> call) {
@@ -154,11 +156,12 @@ public record SigningAccountClient(
         int inFlight = fees.isPresent() ? 1 : MAX_IN_FLIGHT;
         List<Call<R>> next = calls.subList(results.size(), Math.min(calls.size(), results.size() + inFlight));
         List<Call<?>> untyped = List.copyOf(next);
+        ContractCodecs codecs = ResolvedCodecs.of(untyped, backend.codecs());
         return afterDeposits(untyped, () -> signInOneLane(untyped, lanes.validUntil(validity), Optional.empty()))
-                .thenCompose(signed -> submitInOrder(next, signed, results))
+                .thenCompose(signed -> submitInOrder(next, signed, codecs, results))
                 .exceptionally(fault -> {
                     if (fault.getCause() instanceof SubmitException unsigned) {
-                        results.add(new CallOutcome<>(unsigned.result(), next.get(0), backend.codecs()));
+                        results.add(new CallOutcome<>(unsigned.result(), next.get(0), codecs));
                         return false;
                     }
                     throw new CompletionException(fault.getCause());
@@ -222,7 +225,7 @@ public record SigningAccountClient(
 
     /** Submits all concurrently, and collects their outcomes up to the first failure. Completes with whether all succeeded. */
     private <R> CompletableFuture<Boolean> submitInOrder(
-            List<Call<R>> calls, List<SignedTransaction> signed, List<CallOutcome<R>> results) {
+            List<Call<R>> calls, List<SignedTransaction> signed, ContractCodecs codecs, List<CallOutcome<R>> results) {
         CompletableFuture<Boolean> soFar = CompletableFuture.completedFuture(true);
         for (int i = 0; i < calls.size(); i++) {
             Call<R> call = calls.get(i);
@@ -230,7 +233,7 @@ public record SigningAccountClient(
             soFar = soFar.thenCompose(allSucceeded -> !allSucceeded
                     ? CompletableFuture.completedFuture(false)
                     : submitted.thenApply(result -> {
-                        results.add(new CallOutcome<>(result, call, backend.codecs()));
+                        results.add(new CallOutcome<>(result, call, codecs));
                         return result instanceof SubmitResult.Final done
                                 && done.receipt().outcome().returnValue().isPresent();
                     }));

@@ -135,9 +135,7 @@ final class WriteQueues {
     }
 
     private synchronized Optional<LanePin> pinOf(Key key) {
-        return Optional.ofNullable(pins.get(key))
-                .filter(pin -> !pin.hasExpired(backend.now())
-                        && pin.lane() < backend.parameters().maxLanes());
+        return Optional.ofNullable(pins.get(key)).filter(pin -> !pin.hasExpired(backend.now()));
     }
 
     private void startRound(Key key) {

@@ -4,10 +4,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.tallystick.api.ContractCodecs;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.Call;
 import org.tallystick.contract.store.StoreRecords;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.SignedTransaction;
@@ -42,7 +44,8 @@ final class WriteRound {
     private final List<StoreBatch> batches;
     private List<SignedTransaction> transactions = List.of();
     private List<CompletableFuture<SubmitResult>> outcomes;
-    private boolean wasDropped;
+    private ContractCodecs codecs;
+    private boolean hasProvenFailure;
 
     WriteRound(List<StoreBatch> batches) {
         this.client = batches.get(0).client();
@@ -53,8 +56,12 @@ final class WriteRound {
     CompletableFuture<Result> send(Optional<LanePin> pin) {
         long validUntil = batches.get(0).writes().get(0).validUntil;
         return CompletableFuture.completedFuture(batches)
-                .thenCompose(all ->
-                        client.signInOneLane(all.stream().map(StoreBatch::call).toList(), validUntil, pin))
+                .thenCompose(all -> {
+                    List<? extends Call<?>> calls =
+                            all.stream().map(StoreBatch::call).toList();
+                    codecs = ResolvedCodecs.of(calls, client.backend().codecs());
+                    return client.signInOneLane(calls, validUntil, pin);
+                })
                 .handle((signed, failure) -> failure == null
                         ? submit(signed)
                         : CompletableFuture.completedFuture(notSigned(Throwables.unwrap(failure))))
@@ -63,7 +70,7 @@ final class WriteRound {
 
     /** After a failure: returns the pin for the next round, if only the word of an untrusted gateway says that this one has ended. */
     Optional<LanePin> pin() {
-        return transactions.isEmpty() || wasDropped || client.backend().trustsRejections()
+        return transactions.isEmpty() || hasProvenFailure || client.backend().trustsRejections()
                 ? Optional.empty()
                 : Optional.of(LanePin.at(transactions.get(0).body()));
     }
@@ -151,7 +158,7 @@ final class WriteRound {
     }
 
     private CompletableFuture<Result> onFailure(int position, SubmitResult outcome) {
-        wasDropped = outcome instanceof SubmitResult.Dropped;
+        hasProvenFailure = outcome instanceof SubmitResult.Dropped || outcome instanceof SubmitResult.Final;
         if (needsSplitting(position, outcome)) {
             return CompletableFuture.completedFuture(resendFrom(position, Status.SPLIT));
         } else if (isOutOfOrder(position, outcome)) {
@@ -194,7 +201,7 @@ final class WriteRound {
     }
 
     private void complete(int position, SubmitResult outcome) {
-        batches.get(position).complete(outcome, client.backend().codecs());
+        batches.get(position).complete(outcome, codecs);
     }
 
     private Result resendFrom(int position, Status status) {

@@ -11,9 +11,9 @@ import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.LogContract;
-import org.tallystick.support.internal.StoreListener;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
+import org.tallystick.support.internal.StoreListener;
 
 /**
  * Selects the events of a remote client's stream by prefixes of their subject. The subject of an event of a log or store is its

@@ -100,7 +100,7 @@ class TransactionCodecTest {
         EncodedTransaction good = EncodedTransaction.of(
                 TransactionCodec.sign(make.transaction(), List.of(make.privateKey(), make.privateKey())));
         byte[] bytes = good.bytes().toArray();
-        assertRejected(with(bytes, 0, 3), "transaction version 3 is not known");
+        assertRejected(with(bytes, 0, 9), "transaction version 9 is not known");
         assertRejected(with(bytes, CONTRACT_AT, 'A'), "a contract id is a lower-case letter");
         assertRejected(with(bytes, CONTRACT_AT, 0xFF), "contract is not UTF-8");
         assertRejected(with(bytes, bytes.length - 97, 9), "unknown signature scheme 9");

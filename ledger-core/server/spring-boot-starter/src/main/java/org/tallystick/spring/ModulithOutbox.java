@@ -26,9 +26,11 @@ import org.tallystick.api.Metrics;
 import org.tallystick.api.RevertedException;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
+import org.tallystick.model.Outcome;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.support.BackgroundTask;
@@ -220,10 +222,10 @@ final class ModulithOutbox implements LedgerOutbox, SmartLifecycle, LedgerMeters
                 return;
             }
             OutboxEntry entry = entryOf(row);
-            CompletableFuture<SubmitResult> result = account.get()
-                    .withValidity(validity(entry))
-                    .withIdempotencyKey(entry.key())
-                    .callForOutcome(new ContractId(entry.contract()), entry.encodedCall());
+            AccountClient keyed = account.get().withValidity(validity(entry)).withIdempotencyKey(entry.key());
+            CompletableFuture<SubmitResult> result = keyed.callForOutcome(
+                            new ContractId(entry.contract()), entry.encodedCall())
+                    .thenCompose(outcome -> closingKeyAfterFailure(keyed, outcome));
             inFlight.add(row.getIdentifier());
             result.whenComplete((unused, failure) -> {
                 finished.add(new Attempt(row, result));
@@ -245,6 +247,20 @@ final class ModulithOutbox implements LedgerOutbox, SmartLifecycle, LedgerMeters
                         SafeText.thrown(e));
             }
         }
+    }
+
+    /**
+     * A revert leaves the key free, and another attempt may still be in flight: from before a crash, from another instance, or at
+     * a gateway. So a revert is reported only once the key is closed. If that fails, the row is sent again.
+     */
+    private static CompletableFuture<SubmitResult> closingKeyAfterFailure(AccountClient keyed, SubmitResult result) {
+        boolean leavesKeyFree = result instanceof SubmitResult.Final done
+                && done.receipt().outcome().returnValue().isEmpty()
+                && !(done.receipt().outcome() instanceof Outcome.Reverted reverted
+                        && reverted.code().equals(Outcome.IDEMPOTENCY_KEY_REUSED));
+        return leavesKeyFree
+                ? keyed.call(new BatchContract.CloseKey()).thenApply(closed -> result)
+                : CompletableFuture.completedFuture(result);
     }
 
     private void complete(TargetEventPublication row, SubmitResult result) {

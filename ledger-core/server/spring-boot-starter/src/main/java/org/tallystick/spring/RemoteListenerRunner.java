@@ -48,7 +48,7 @@ final class RemoteListenerRunner extends ListenerRunner {
     @Override
     void round() {
         BlockRef head = fromLedger(() -> ledger.latestBlock().join());
-        firstRetained = fromLedger(() -> ledger.firstRetained().join());
+        firstRetained = fromLedger(() -> ledger.firstRetainedHeight().join());
         load();
         ChainCursor handled = cursor().handled();
         if (handled.hash().isEmpty() && handled.check(head) == Status.AHEAD) {

@@ -3,6 +3,7 @@ package org.tallystick.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import brave.handler.MutableSpan;
@@ -297,6 +298,10 @@ class OutboxOnPostgresIT {
         awaitIncompleteRows(0);
 
         assertThat(sql.queryForList("select problem from sale", String.class)).containsExactly("NoPrice");
+        AccountClient lateAttempt = service.getBean(AccountClient.class).withIdempotencyKey("sale-1");
+        assertThatThrownBy(lateAttempt.call(new Till.Sell(1, 100))::join)
+                .as("an attempt that was still in flight")
+                .hasMessageContaining("idempotency key");
         assertThat(soldOnLedger()).isEmpty();
     }
 

@@ -430,7 +430,7 @@ class WriteQueuesTest {
         settle();
         backend.nextSequence = 0;
         reject(Rejection.Reason.QUOTA_EXCEEDED);
-        run(Duration.ofSeconds(30));
+        run(Duration.ofSeconds(85));
 
         append(1, 0);
         run(Duration.ofSeconds(30));
@@ -449,8 +449,38 @@ class WriteQueuesTest {
         }
 
         assertThat(outcomes(List.of(append(0, 0)))).containsExactly("SENDER_LIMIT");
-        run(Duration.ofMinutes(1));
+        run(Duration.ofMinutes(2));
         assertThat(append(0, 0)).isNotDone();
+    }
+
+    @Test
+    void provenFailuresDoNotCountAgainstThatBound() {
+        backend.trustsRejections = false;
+        for (int log = 0; log < WriteQueues.MAX_PINS; log++) {
+            client.enqueue("l" + log, new Append("l" + log, "0"));
+            settle();
+            finalise(new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES));
+        }
+
+        assertThat(append(0, 0)).isNotDone();
+    }
+
+    @Test
+    void neitherAGatewaysParametersNorAFastClockFreeAWriteFromItsLane() {
+        backend.trustsRejections = false;
+        occupyALane();
+        append(0, 0);
+        settle();
+        Submitted other = inFlight.remove(0);
+        reject(Rejection.Reason.QUOTA_EXCEEDED);
+        inFlight.add(other);
+        executeNext();
+        backend.parameters = Parameters.DEFAULT.toBuilder().maxLanes(1).build();
+        run(Duration.ofSeconds(60 + 30));
+
+        append(1, 0);
+        settle();
+        assertThat(inFlight).extracting(WriteQueuesTest::positionOf).containsExactly("1/0");
     }
 
     @Test

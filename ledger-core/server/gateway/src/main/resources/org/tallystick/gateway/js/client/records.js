@@ -87,7 +87,7 @@ export function revertMessage(revert) {
  */
 export async function decodeParts({ contract, name, value }, sources, events = []) {
   const isStep = contract === APPROVALS && stepEvent('StepDone', events) !== undefined;
-  if (!(contract === BATCH || isStep) || !value) {
+  if (!(contract === BATCH || isStep) || !value || name === 'CloseKey') {
     return undefined;
   }
   /** @type {{contract: string, call: string}[]} */
