@@ -12,7 +12,6 @@ import org.tallystick.contract.store.KeyValueContract.KeyChanged;
 import org.tallystick.contract.store.KeyValueContract.VersionMismatch;
 import org.tallystick.contract.store.StoreRecords;
 import org.tallystick.contract.store.WriteAccess;
-import org.tallystick.internal.text.TextBounds;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.proof.KeyValueProof;
@@ -159,8 +158,8 @@ public final class KeyValueStore {
     }
 
     private HistoryQuery<KeyValueContract.Entry> historyQuery(String key) {
-        TextBounds.requireUtf8(key, 1, KeyValueContract.MAX_KEY, "a key");
-        return HistoryQuery.of(CONTRACT.entries(), new KeyValueContract.Key(name, key));
+        KeyValueContract.Get checked = new KeyValueContract.Get(name, key);
+        return HistoryQuery.of(CONTRACT.entries(), new KeyValueContract.Key(checked.store(), checked.key()));
     }
 
     /**

@@ -142,8 +142,8 @@ public final class RemoteLedger implements LedgerClient {
      * {@inheritDoc}
      *
      * <p>Once a node may have the transaction, the client resends it until it has a receipt, a proof that another transaction has
-     * its sequence number, or has expired. If no gateway can be reached at all, it is rejected as {@code NOT_RUNNING}. The refusal
-     * of an untrusted gateway is indeterminate, with its {@linkplain SubmitResult#refusal reason}.
+     * its sequence number, or has expired. If no gateway can be reached, or an untrusted one refuses it,
+     * the result is indeterminate, with the {@linkplain SubmitResult#refusal reason}.
      */
     @Override
     public CompletableFuture<SubmitResult> submitForOutcome(SignedTransaction transaction) {

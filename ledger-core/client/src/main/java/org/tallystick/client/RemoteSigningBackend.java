@@ -226,7 +226,18 @@ final class RemoteSigningBackend implements SigningBackend {
                 .handle((ready, failure) -> failure == null
                         ? submit(transaction, Optional.empty())
                         : notSubmitted(beforeSigning(failure).getCause()))
-                .thenCompose(result -> result);
+                .thenCompose(result -> result)
+                .thenApply(result -> unknownIfUnasked(transaction, result));
+    }
+
+    /** The application may have submitted it before, and no node has been asked. */
+    private static SubmitResult unknownIfUnasked(SignedTransaction transaction, SubmitResult result) {
+        return result instanceof SubmitResult.Rejected rejected && rejected.rejection().reason() == Rejection.Reason.NOT_RUNNING
+                ? new SubmitResult.Indeterminate(
+                        TransactionCodec.id(transaction.body()),
+                        "if it was submitted before, it may have run: " + rejected.rejection().message(),
+                        result.refusal())
+                : result;
     }
 
     private static CompletableFuture<SubmitResult> notSubmitted(Throwable failure) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.tallystick.fixtures.Town.FAMILY;
 
+import org.tallystick.model.ContractId;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -307,6 +308,9 @@ class RemoteGuaranteesTest extends RemoteFixture {
             assertThat(again).isInstanceOf(SubmitResult.Indeterminate.class);
             assertThat(again.refusal().map(Rejection::reason)).contains(Rejection.Reason.SEQUENCE_USED);
         });
+        RemoteLedger disconnected = keep(builder(first.uri()).timeout(Duration.ofSeconds(5)).connect());
+        first.close();
+        assertThat(disconnected.submitForOutcome(transaction).join()).isInstanceOf(SubmitResult.Indeterminate.class);
     }
 
     @Test
@@ -356,6 +360,10 @@ class RemoteGuaranteesTest extends RemoteFixture {
         assertThat(reader.query(new Grants.Find(0)).join()).isPresent();
         assertThat(preferring.query(new Grants.Find(0)).join()).isPresent();
         assertThat(stale.query(new Grants.Find(0)).join()).isEmpty();
+        SignedTransaction invalidHere = node.account(FAMILY).signTransaction(new ContractId("added"), Bytes.EMPTY).join();
+        assertThat(cutOff.submitForOutcome(invalidHere).join())
+                .as("it may be valid in the blocks that the node lacks")
+                .isInstanceOf(SubmitResult.Indeterminate.class);
         Awaitility.await() // on a busy machine, the last attempt can reach the short timeout
                 .atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(refusalOf(strict.query(new Grants.Find(0))::join))

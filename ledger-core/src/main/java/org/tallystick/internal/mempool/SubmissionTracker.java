@@ -1,5 +1,8 @@
 package org.tallystick.internal.mempool;
 
+import org.tallystick.codec.TransactionCodec;
+import java.util.function.BooleanSupplier;
+import java.util.Set;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.Rejection;
@@ -22,7 +25,10 @@ public record SubmissionTracker(
         PayerResolver payers,
         FinalChain chain,
         PendingSubmissions submissions,
-        RejectionMeter rejections) {
+        RejectionMeter rejections,
+        BooleanSupplier isInSync) {
+    private static final Set<Reason> INVALID_ANYWHERE = Set.of(Reason.MALFORMED, Reason.WRONG_CHAIN, Reason.BAD_SIGNATURE);
+
     /** Registers a submission, so that its future completes with the outcome. Returns false if too many are in flight. */
     boolean register(Submission submission, Hash id) {
         boolean isOwnReserved = VerificationBacklogs.isOwnReserved(submission.source());
@@ -53,15 +59,19 @@ public record SubmissionTracker(
             submissions.complete(receipt.get());
             return;
         }
+        submissions.reject(id, submission.future(), refusal(submission.body(), rejection));
+    }
+
+    /** Counts a rejection that depends on the state, and returns its result. May read the store. */
+    SubmitResult refusal(Transaction body, Rejection rejection) {
         rejections.count(rejection.reason());
-        SubmitResult result = doubtAbout(submission.body(), rejection)
+        return doubtAbout(body, rejection)
                 .<SubmitResult>map(doubt -> new SubmitResult.Indeterminate(
-                        id,
+                        TransactionCodec.id(body),
                         "it was refused, " + rejection.reason() + ": " + rejection.message()
                                 + ". If it was submitted before, it may have run: " + doubt,
                         Optional.of(rejection)))
                 .orElseGet(() -> new SubmitResult.Rejected(rejection));
-        submissions.reject(id, submission.future(), result);
     }
 
     /** Whether a rejection is what the resubmission of a final transaction normally gets. */
@@ -71,8 +81,10 @@ public record SubmissionTracker(
 
     /** Returns why this node cannot rule out that a transaction without a receipt has run. */
     private Optional<String> doubtAbout(Transaction body, Rejection rejection) {
-        if (rejection.isTransient() || rejection.reason() == Reason.BAD_SIGNATURE) {
+        if (rejection.isTransient() || INVALID_ANYWHERE.contains(rejection.reason())) {
             return Optional.empty();
+        } else if (!isInSync.getAsBoolean()) {
+            return Optional.of("this node is not in sync");
         }
         try (ChainView view = chain.view()) {
             if (AccountValidator.nextSequence(view::state, body.sender(), body.lane()) <= body.sequence()) {

@@ -76,7 +76,7 @@ public final class TransactionAdmission {
         try {
             Optional<Rejection> filtered = filter.checkBeforeQueueing(signed.body());
             if (filtered.isPresent()) {
-                return tracker.rejected(filtered.get());
+                return CompletableFuture.completedFuture(tracker.refusal(signed.body(), filtered.get()));
             }
             submission = Submission.of(signed.body(), payerOf(signed.body()), client);
         } catch (StorageException e) {

@@ -299,7 +299,7 @@ public final class NodeFactory {
                 queue,
                 coordinator,
                 new BroadcastPacer(runtime, mempool, broadcaster, coordinator::notifyEngine),
-                new SubmissionTracker(self, payers, chain, submissions, supervisor.meters().rejections));
+                new SubmissionTracker(self, payers, chain, submissions, supervisor.meters().rejections, () -> health.health().isRunning()));
         gossip = new TransactionGossip(lifecycle, payers, filter, queue, coordinator, peers, broadcaster);
     }
 
