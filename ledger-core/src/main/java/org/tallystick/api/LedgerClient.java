@@ -33,7 +33,7 @@ public interface LedgerClient extends AutoCloseable {
     /** The chain id: the hash of the genesis. */
     Hash chainId();
 
-    /** Returns the parameters for the next block. A remote client has them from its latest response, unverified. */
+    /** Returns the parameters for the next block. A remote client has those of the latest block that it has verified, unless it trusts its gateways. */
     Parameters parameters();
 
     /**

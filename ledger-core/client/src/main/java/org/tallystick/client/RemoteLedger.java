@@ -130,7 +130,9 @@ public final class RemoteLedger implements LedgerClient {
 
     @Override
     public Parameters parameters() {
-        return signing.parameters();
+        return session.settings().trustsGateways()
+                ? signing.parameters()
+                : proofs.checkpoint().config().parameters();
     }
 
     @Override

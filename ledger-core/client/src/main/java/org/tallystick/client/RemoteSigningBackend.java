@@ -232,10 +232,12 @@ final class RemoteSigningBackend implements SigningBackend {
 
     /** The application may have submitted it before, and no node has been asked. */
     private static SubmitResult unknownIfUnasked(SignedTransaction transaction, SubmitResult result) {
-        return result instanceof SubmitResult.Rejected rejected && rejected.rejection().reason() == Rejection.Reason.NOT_RUNNING
+        return result instanceof SubmitResult.Rejected rejected
+                        && rejected.rejection().reason() == Rejection.Reason.NOT_RUNNING
                 ? new SubmitResult.Indeterminate(
                         TransactionCodec.id(transaction.body()),
-                        "if it was submitted before, it may have run: " + rejected.rejection().message(),
+                        "if it was submitted before, it may have run: "
+                                + rejected.rejection().message(),
                         result.refusal())
                 : result;
     }

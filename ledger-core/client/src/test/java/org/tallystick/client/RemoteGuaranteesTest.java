@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.tallystick.fixtures.Town.FAMILY;
 
-import org.tallystick.model.ContractId;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -47,7 +46,10 @@ import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.Town;
 import org.tallystick.internal.remote.WireCodec;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.Parameters;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.node.cluster.LocalCluster;
@@ -223,6 +225,23 @@ class RemoteGuaranteesTest extends RemoteFixture {
     }
 
     @Test
+    void aGatewayCannotProlongTheLifetimeOfKeys() throws IOException {
+        openPublic();
+        Parameters real = node.parameters();
+        LedgerConfig config = node.config()
+                .with(real.toBuilder()
+                        .idempotencyKeyLifetimeMs(2 * real.idempotencyKeyLifetimeMs())
+                        .build());
+        FaultyProxy liar = proxy(first);
+        liar.on(
+                "ledger",
+                request -> request.forge(out ->
+                        WireCodec.write(new WireCodec.LedgerDescription(node.genesis(), config, List.of()), out)));
+
+        assertThat(connect(liar.uri()).parameters()).isEqualTo(real);
+    }
+
+    @Test
     void aClosedKeyStopsAnAttemptThatIsStillInFlight() {
         openPublic();
         AccountClient account = connect(first.uri()).account(FAMILY);
@@ -308,7 +327,8 @@ class RemoteGuaranteesTest extends RemoteFixture {
             assertThat(again).isInstanceOf(SubmitResult.Indeterminate.class);
             assertThat(again.refusal().map(Rejection::reason)).contains(Rejection.Reason.SEQUENCE_USED);
         });
-        RemoteLedger disconnected = keep(builder(first.uri()).timeout(Duration.ofSeconds(5)).connect());
+        RemoteLedger disconnected =
+                keep(builder(first.uri()).timeout(Duration.ofSeconds(5)).connect());
         first.close();
         assertThat(disconnected.submitForOutcome(transaction).join()).isInstanceOf(SubmitResult.Indeterminate.class);
     }
@@ -360,7 +380,9 @@ class RemoteGuaranteesTest extends RemoteFixture {
         assertThat(reader.query(new Grants.Find(0)).join()).isPresent();
         assertThat(preferring.query(new Grants.Find(0)).join()).isPresent();
         assertThat(stale.query(new Grants.Find(0)).join()).isEmpty();
-        SignedTransaction invalidHere = node.account(FAMILY).signTransaction(new ContractId("added"), Bytes.EMPTY).join();
+        SignedTransaction invalidHere = node.account(FAMILY)
+                .signTransaction(new ContractId("added"), Bytes.EMPTY)
+                .join();
         assertThat(cutOff.submitForOutcome(invalidHere).join())
                 .as("it may be valid in the blocks that the node lacks")
                 .isInstanceOf(SubmitResult.Indeterminate.class);

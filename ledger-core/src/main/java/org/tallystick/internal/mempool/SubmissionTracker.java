@@ -1,13 +1,13 @@
 package org.tallystick.internal.mempool;
 
-import org.tallystick.codec.TransactionCodec;
-import java.util.function.BooleanSupplier;
-import java.util.Set;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.Rejection.Reason;
 import org.tallystick.api.SubmitResult;
+import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Payer;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
@@ -27,7 +27,8 @@ public record SubmissionTracker(
         PendingSubmissions submissions,
         RejectionMeter rejections,
         BooleanSupplier isInSync) {
-    private static final Set<Reason> INVALID_ANYWHERE = Set.of(Reason.MALFORMED, Reason.WRONG_CHAIN, Reason.BAD_SIGNATURE);
+    private static final Set<Reason> INVALID_ANYWHERE =
+            Set.of(Reason.MALFORMED, Reason.WRONG_CHAIN, Reason.BAD_SIGNATURE);
 
     /** Registers a submission, so that its future completes with the outcome. Returns false if too many are in flight. */
     boolean register(Submission submission, Hash id) {
@@ -35,18 +36,12 @@ public record SubmissionTracker(
         return submissions.add(id, submission.body().validUntil(), submission.future(), isOwnReserved);
     }
 
-    /** Counts a rejection, and returns its result. */
-    CompletableFuture<SubmitResult> rejected(Rejection rejection) {
-        rejections.count(rejection.reason());
-        return CompletableFuture.completedFuture(new SubmitResult.Rejected(rejection));
-    }
-
-    /** Like {@link #rejected} for lack of capacity. A client's flood raises no health finding, since its payer is unproven. */
+    /** Counts and returns a rejection for lack of capacity. A client's flood raises no health finding, since its payer is unproven. */
     CompletableFuture<SubmitResult> busy(Submission submission, String message) {
         if (!submission.isRelayed()) {
             rejections.warn(Reason.BUSY, submission.payer());
         }
-        return rejected(new Rejection(Reason.BUSY, message));
+        return CompletableFuture.completedFuture(refusal(submission.body(), new Rejection(Reason.BUSY, message)));
     }
 
     /**
@@ -62,7 +57,7 @@ public record SubmissionTracker(
         submissions.reject(id, submission.future(), refusal(submission.body(), rejection));
     }
 
-    /** Counts a rejection that depends on the state, and returns its result. May read the store. */
+    /** Counts a rejection, and returns it as indeterminate if the transaction may have run. May read the store. */
     SubmitResult refusal(Transaction body, Rejection rejection) {
         rejections.count(rejection.reason());
         return doubtAbout(body, rejection)

@@ -89,7 +89,7 @@ public final class TransactionAdmission {
         EncodedTransaction transaction = recognised.orElseGet(() -> EncodedTransaction.of(signed));
         Optional<Rejection> malformed = validator.checkEnvelope(transaction);
         if (malformed.isPresent()) {
-            return tracker.rejected(malformed.get());
+            return CompletableFuture.completedFuture(tracker.refusal(signed.body(), malformed.get()));
         }
         recognised.ifPresent(validator::skipVerification);
         return enqueue(submission, transaction);

@@ -299,7 +299,13 @@ public final class NodeFactory {
                 queue,
                 coordinator,
                 new BroadcastPacer(runtime, mempool, broadcaster, coordinator::notifyEngine),
-                new SubmissionTracker(self, payers, chain, submissions, supervisor.meters().rejections, () -> health.health().isRunning()));
+                new SubmissionTracker(
+                        self,
+                        payers,
+                        chain,
+                        submissions,
+                        supervisor.meters().rejections,
+                        () -> health.health().isRunning()));
         gossip = new TransactionGossip(lifecycle, payers, filter, queue, coordinator, peers, broadcaster);
     }
 
