@@ -230,7 +230,7 @@ class RemoteGuaranteesTest extends RemoteFixture {
         Parameters real = node.parameters();
         LedgerConfig config = node.config()
                 .with(real.toBuilder()
-                        .idempotencyKeyLifetimeMs(2 * real.idempotencyKeyLifetimeMs())
+                        .idempotencyKeyLifetime(Duration.ofDays(300))
                         .build());
         FaultyProxy liar = proxy(first);
         liar.on(
