@@ -178,6 +178,13 @@ test('a refusal by a node that lacks old blocks is a rejection only for a new tr
   await assert.rejects(client.call('token', 'Issue', ISSUE), { outcome: 'indeterminate' });
 });
 
+test('a mistyped idempotency key is not ignored', async (context) => {
+  const { client } = await clientWith(context);
+  for (const options of /** @type {any[]} */ (['a', { idempotency_key: 'a' }])) {
+    await assert.rejects(client.call('token', 'Issue', ISSUE, options), { reason: 'MALFORMED' });
+  }
+});
+
 test('a call that expires while the gateway is busy says why it had to wait', async (context) => {
   const { client } = await clientWith(context, problem(503, 'BUSY'), problem(503, 'BUSY'), problem(422, 'EXPIRED'));
   const { reason, message, cause } = await client.call('token', 'Issue', ISSUE).catch((error) => error);

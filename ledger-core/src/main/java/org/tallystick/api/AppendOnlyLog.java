@@ -33,11 +33,19 @@ public final class AppendOnlyLog {
     private final LedgerClient ledger;
     private final String name;
     private final Optional<AccountClient> writer;
+    private final Optional<String> idempotencyKey;
 
-    AppendOnlyLog(LedgerClient ledger, String name, Optional<AccountClient> writer) {
+    AppendOnlyLog(LedgerClient ledger, String name) {
+        this(ledger, name, Optional.empty(), Optional.empty());
+    }
+
+    private AppendOnlyLog(
+            LedgerClient ledger, String name, Optional<AccountClient> writer, Optional<String> idempotencyKey) {
         this.ledger = ledger;
         this.name = StoreRecords.requireName(name);
-        this.writer = writer;
+        this.writer = writer.map(
+                account -> idempotencyKey.map(account::withIdempotencyKey).orElse(account));
+        this.idempotencyKey = idempotencyKey;
     }
 
     /** The name of the log. */
@@ -45,9 +53,9 @@ public final class AppendOnlyLog {
         return name;
     }
 
-    /** Returns the same log, with the account that signs its writes. */
+    /** Returns the same log, with the account that signs its writes. An idempotency key is kept. */
     public AppendOnlyLog as(AccountClient account) {
-        return new AppendOnlyLog(ledger, name, Optional.of(account));
+        return new AppendOnlyLog(ledger, name, Optional.of(account), idempotencyKey);
     }
 
     /**
@@ -57,7 +65,7 @@ public final class AppendOnlyLog {
      * @throws IllegalStateException if this handle has no account
      */
     public AppendOnlyLog withIdempotencyKey(String key) {
-        return as(writer().withIdempotencyKey(key));
+        return new AppendOnlyLog(ledger, name, Optional.of(writer()), Optional.of(key));
     }
 
     /**

@@ -42,11 +42,19 @@ public final class KeyValueStore {
     private final LedgerClient ledger;
     private final String name;
     private final Optional<AccountClient> writer;
+    private final Optional<String> idempotencyKey;
 
-    KeyValueStore(LedgerClient ledger, String name, Optional<AccountClient> writer) {
+    KeyValueStore(LedgerClient ledger, String name) {
+        this(ledger, name, Optional.empty(), Optional.empty());
+    }
+
+    private KeyValueStore(
+            LedgerClient ledger, String name, Optional<AccountClient> writer, Optional<String> idempotencyKey) {
         this.ledger = ledger;
         this.name = StoreRecords.requireName(name);
-        this.writer = writer;
+        this.writer = writer.map(
+                account -> idempotencyKey.map(account::withIdempotencyKey).orElse(account));
+        this.idempotencyKey = idempotencyKey;
     }
 
     /** The name of the store. */
@@ -54,9 +62,9 @@ public final class KeyValueStore {
         return name;
     }
 
-    /** Returns the same store, with the account that signs its writes. */
+    /** Returns the same store, with the account that signs its writes. An idempotency key is kept. */
     public KeyValueStore as(AccountClient account) {
-        return new KeyValueStore(ledger, name, Optional.of(account));
+        return new KeyValueStore(ledger, name, Optional.of(account), idempotencyKey);
     }
 
     /**
@@ -66,7 +74,7 @@ public final class KeyValueStore {
      * @throws IllegalStateException if this handle has no account
      */
     public KeyValueStore withIdempotencyKey(String key) {
-        return as(writer().withIdempotencyKey(key));
+        return new KeyValueStore(ledger, name, Optional.of(writer()), Optional.of(key));
     }
 
     /** Sets a key to a text, such as JSON, and returns its new {@linkplain KeyValue#version() version}. */

@@ -60,12 +60,12 @@ public interface LedgerClient extends AutoCloseable {
      * @throws IllegalArgumentException if the name is invalid
      */
     default AppendOnlyLog log(String name) {
-        return new AppendOnlyLog(this, name, Optional.empty());
+        return new AppendOnlyLog(this, name);
     }
 
     /** Returns the key-value store with a name; otherwise as {@link #log}, with the built-in contract {@code kv}. */
     default KeyValueStore keyValueStore(String name) {
-        return new KeyValueStore(this, name, Optional.empty());
+        return new KeyValueStore(this, name);
     }
 
     /**

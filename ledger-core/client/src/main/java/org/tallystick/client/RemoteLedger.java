@@ -178,7 +178,18 @@ public final class RemoteLedger implements LedgerClient {
     public CompletableFuture<BlockRef> readBarrier() {
         GatewayCall<BlockRef> call = GatewayCall.post(
                 "read-barrier", Bytes.EMPTY, (in, context) -> context.envelope().head());
-        return session.forApplication(() -> session.write(call).exceptionallyCompose(RemoteLedger::asOnANode));
+        return session.forApplication(() -> session.write(call).exceptionallyCompose(RemoteLedger::ofBarrier));
+    }
+
+    /** An attempt ends before the gateway gives up on the barrier, and so before it can name the likely cause. */
+    private static <T> CompletableFuture<T> ofBarrier(Throwable failure) {
+        return Throwables.unwrap(failure) instanceof GatewayException outage && outage.isRetryable()
+                ? CompletableFuture.failedFuture(new GatewayException(
+                        outage.reason(),
+                        "the read barrier needs a gateway whose node reaches a quorum of validators; "
+                                + outage.getMessage(),
+                        true))
+                : asOnANode(failure);
     }
 
     /**
@@ -413,7 +424,14 @@ public final class RemoteLedger implements LedgerClient {
          * @throws IllegalArgumentException if no gateway can have such an address
          */
         public Builder gateways(String... addresses) {
-            return gateways(Stream.of(addresses).map(URI::create).toList());
+            return gateways(Stream.of(addresses).map(Builder::parse).toList());
+        }
+
+        private static URI parse(String address) {
+            if (!address.contains("://")) {
+                throw new IllegalArgumentException("an address starts with https:// or http://, unlike " + address);
+            }
+            return URI.create(address);
         }
 
         /** Like {@link #gateways(String...)}. */

@@ -234,6 +234,16 @@ abstract class LedgerClientContract {
             }
         }
 
+        assertThat(log.withIdempotencyKey("append-0")
+                        .as(account)
+                        .append("entry 0")
+                        .join())
+                .isZero();
+        assertThat(store.withIdempotencyKey("put-0")
+                        .as(account)
+                        .put("key", "value 0")
+                        .join())
+                .isOne();
         assertThat(log.size().join()).isEqualTo(40);
         assertThat(store.get("key").join().orElseThrow().version()).isEqualTo(40);
     }

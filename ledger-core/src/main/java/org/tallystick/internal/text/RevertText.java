@@ -20,7 +20,7 @@ public final class RevertText {
     private static final Map<String, String> OF_LIBRARY = Map.of(
             "malformed-call", "the call cannot be read",
             "idempotency-key-reused",
-                    "another call has succeeded with this idempotency key; give each write its own key",
+                    "another call has succeeded with this idempotency key. If this is a retry with other content, do not repeat it; otherwise give each write its own key",
             "just-withdrawn", "this key was withdrawn in the last 15 minutes; sign again later",
             "only-for-the-ledger", "only the ledger registers an attachment; name it in a contract's call",
             "revoke-gatekeeper-alone",

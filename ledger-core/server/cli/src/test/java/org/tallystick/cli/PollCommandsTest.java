@@ -132,6 +132,8 @@ class PollCommandsTest {
                         0,
                         "engineSettings",
                         "",
+                        "idempotencyKeyLifetimeMs",
+                        "604800000",
                         "timeZone",
                         "UTC0"));
     }

@@ -5,6 +5,7 @@ import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
 import java.io.IOException;
 import java.io.StringReader;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,6 +111,23 @@ class GatewayLogTest extends GatewayFixture {
         assertThat(draftAppend("", "paid")).satisfies(response -> {
             assertThat(response.statusCode()).isEqualTo(400);
             assertThat(response.body()).contains("idempotencyKey", "1 to 128 printable ASCII");
+        });
+    }
+
+    @Test
+    void anIdempotencyKeyInTheWrongPlaceIsNotIgnored() {
+        String path = "/v1/contracts/log/calls/Append";
+        String draft = "{\"sender\":\"%s\",\"call\":{\"log\":\"l\",\"content\":{\"text\":\"a\"}}}"
+                .formatted(Town.id(MUNICIPALITY));
+        HttpResponse<String> inHeader = send(request(path)
+                .header("content-type", "application/json")
+                .header("Idempotency-Key", "order-1")
+                .POST(HttpRequest.BodyPublishers.ofString(draft)));
+        HttpResponse<String> mistyped = post(path, Map.of("idempotency_key", "order-1"));
+
+        assertThat(List.of(inHeader, mistyped)).allSatisfy(response -> {
+            assertThat(response.statusCode()).isEqualTo(400);
+            assertThat(response.body()).contains("idempotencyKey");
         });
     }
 

@@ -22,6 +22,7 @@ import org.tallystick.gateway.internal.response.Documents.LaneState;
 import org.tallystick.gateway.internal.response.Documents.Prepared;
 import org.tallystick.gateway.internal.response.Documents.PreparedFee;
 import org.tallystick.gateway.internal.response.GatewayResponse;
+import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
 import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
@@ -143,6 +144,7 @@ public final class DraftRoutes {
             builder.idempotencyKey(key.create(() -> Transaction.requireIdempotencyKey(key.text())));
         }
         Transaction body = quotes.offer(request, builder, draft.get("fee"));
+        requireKeyIfIntended(request, body);
         Hash id = TransactionCodec.id(body);
         Bytes message = Bytes.wrap(TransactionCodec.signingMessage(ledger.chainId(), id));
         Optional<Bytes> ofSponsor =
@@ -152,6 +154,15 @@ public final class DraftRoutes {
                 TransactionCodec.encodeBody(body),
                 message,
                 body.fee().map(fee -> new PreparedFee(fee.max().units(), ofSponsor)));
+    }
+
+    /** Other APIs take the key as a header. Here it must be signed, and ignoring the header would let a call run twice. */
+    static void requireKeyIfIntended(AuthorizedRequest request, Transaction body) {
+        if (body.idempotencyKey().isEmpty()
+                && request.head().headers().find("idempotency-key").isPresent()) {
+            throw HttpProblem.malformed(
+                    "the header Idempotency-Key has no effect; put \"idempotencyKey\" into the draft of the call");
+        }
     }
 
     private static Map<String, JsonNode> membersOfDraft(JsonNode json, String content) throws MalformedException {
@@ -164,9 +175,12 @@ public final class DraftRoutes {
         if (json == null) {
             return Map.of();
         }
+        Set<String> present = json.members().keySet();
         Set<String> names = new TreeSet<>(optional);
-        names.retainAll(json.members().keySet());
         names.addAll(required);
+        if (names.containsAll(present)) { // otherwise the error lists the optional names too
+            names.removeIf(name -> optional.contains(name) && !present.contains(name));
+        }
         Map<String, JsonNode> members = new HashMap<>(json.object(names));
         members.entrySet()
                 .removeIf(member ->

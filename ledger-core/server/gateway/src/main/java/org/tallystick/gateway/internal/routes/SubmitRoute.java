@@ -201,7 +201,9 @@ public final class SubmitRoute {
                 && !ofSponsor.list(AccountRecord.MAX_KEYS).isEmpty()) {
             writeSignatures(ofSponsor, encoded);
         }
-        return EncodedTransaction.decode(encoded.toBytes());
+        EncodedTransaction signed = EncodedTransaction.decode(encoded.toBytes());
+        DraftRoutes.requireKeyIfIntended(request, signed.transaction().body());
+        return signed;
     }
 
     private static void writeSignatures(JsonNode list, CanonicalWriter encoded) throws MalformedException {

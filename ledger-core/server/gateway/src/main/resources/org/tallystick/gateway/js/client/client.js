@@ -367,7 +367,8 @@ export class Client {
    * @returns {Promise<FinalTransaction>} one that has succeeded or, with the status `REPEATED`, repeats one that has
    * @throws {LedgerError} the contract's reason if the call reverts; a rejection; or INDETERMINATE, as `submit` does
    */
-  async call(contract, name, fields = {}, { idempotencyKey } = {}) {
+  async call(contract, name, fields = {}, options) {
+    const idempotencyKey = keyIn(options);
     check(this.keys.length > 0, 'connect with a key to make calls', 'NO_KEY');
     const values = snapshot(fields, name, { files: true });
     const schema = await this.#schemaThatFits(contract, (candidate) => checkCall(candidate, name, values));
@@ -384,6 +385,7 @@ export class Client {
    * @throws {LedgerError} as `call` does; after a revert, `revertedPart` is the index of the call, from 0
    */
   async callAll(calls, options) {
+    keyIn(options); // before any deposit
     check(Array.isArray(calls) && calls.length > 0, 'callAll takes a list of at least one {contract, name, value}');
     const copies = calls.map(({ contract, name, value = {} }) => ({
       contract,
@@ -636,4 +638,15 @@ export class Client {
     checkProven(entry, 'the proof belongs to another entry');
     return { ...proof, entry };
   }
+}
+
+/**
+ * A mistyped option must not be ignored, since the call would then run twice.
+ * @param {{idempotencyKey?: string}} [options]
+ * @returns {string | undefined}
+ */
+function keyIn(options = {}) {
+  const isValid = typeof options === 'object' && Object.keys(options).every((name) => name === 'idempotencyKey');
+  check(isValid, 'the options are {idempotencyKey}');
+  return options.idempotencyKey;
 }
