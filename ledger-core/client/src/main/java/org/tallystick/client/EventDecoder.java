@@ -3,6 +3,7 @@ package org.tallystick.client;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import org.tallystick.api.ContractCodecs;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Event;
@@ -71,15 +72,17 @@ final class EventDecoder<E extends Event> {
         }
     }
 
-    private E decode(ContractEvent event) {
+    private E decode(ContractEvent event) throws AttemptFailure {
         SchemaDecoder ofLedger = codecs.schemas().get(contract.name());
         if (ofLedger == null
                 || ofLedger.schema().events().stream()
                         .noneMatch(known -> known.name().equals(event.name()))) {
-            // A release has added the event. Any response makes the client fetch the schema to compare its class with.
-            session.forApplication(session::range)
-                    .exceptionally(unavailable -> null)
-                    .join();
+            refreshSchemas(); // a release has added the event
+        }
+        try {
+            return selection.decoding().decode(event);
+        } catch (MalformedException outdated) {
+            refreshSchemas(); // a release may have added a field or an enum constant
         }
         try {
             return selection.decoding().decode(event);
@@ -88,6 +91,17 @@ final class EventDecoder<E extends Event> {
                     "event " + event.name() + " of " + contract + " cannot be read with the records that this"
                             + " application has: " + e.getMessage(),
                     e);
+        }
+    }
+
+    /** Any response makes the client fetch the schemas if they have changed. An outage does not make an event unreadable. */
+    private void refreshSchemas() throws AttemptFailure {
+        try {
+            session.forApplication(session::range).join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof GatewayException outage && outage.isRetryable()) {
+                throw AttemptFailure.unfinished(outage.reason(), outage.getMessage());
+            }
         }
     }
 }

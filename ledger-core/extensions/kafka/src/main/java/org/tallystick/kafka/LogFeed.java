@@ -3,6 +3,7 @@ package org.tallystick.kafka;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -41,6 +42,7 @@ record LogFeed(RecordFactory records, String log) implements Feed {
     public Subscription subscribe(
             RemoteLedger ledger, Optional<Map<String, ?>> offset, Consumer<SourceRecord> listener) {
         Optional<Offset> last = offset.map(Offset::parse);
+        last.ifPresent(published -> requireEntry(ledger, published.index()));
         return ledger.log(log).subscribe(last.map(Offset::index).orElse(0L), entry -> {
             Offset at = Offset.of(entry);
             if (last.isEmpty() || at.index() > last.get().index()) {
@@ -50,6 +52,26 @@ record LogFeed(RecordFactory records, String log) implements Feed {
                         + " published; " + LedgerSourceTask.LOST_HISTORY);
             }
         });
+    }
+
+    /** A subscription would wait for a lost entry, and skip the new ones before its index. */
+    private void requireEntry(RemoteLedger ledger, long index) {
+        if (ledger.log(log).size().join() > index) {
+            return;
+        }
+        try {
+            ledger.readBarrier().join(); // the gateway may only be behind
+        } catch (CompletionException e) {
+            if (!(e.getCause() instanceof UnsupportedOperationException)) {
+                throw e;
+            }
+        }
+        long size = ledger.log(log).size().join();
+        if (size <= index) {
+            throw new ConnectException("entry " + index + " of the log " + log + " was published, but the log has "
+                    + size + " entries. If the gateway is behind, restart the task. Otherwise "
+                    + LedgerSourceTask.LOST_HISTORY);
+        }
     }
 
     /** The form of an entry in the result of the query {@code Read}. */

@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -37,6 +38,7 @@ import org.tallystick.api.AppendOnlyLog;
 import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Retention;
+import org.tallystick.contract.Added;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.RecordContract;
@@ -89,6 +91,16 @@ class LedgerSourceTaskTest {
         public LockableDoor() {
             super("door", 2);
             voidCall(Door.Swing.class, (swing, context) -> context.emit(new Locked(7)));
+        }
+    }
+
+    /** Adds a field to an event of the first version. */
+    public static final class WideDoor extends RecordContract {
+        public record Opened(int number, @Added Optional<Integer> width) implements Event {}
+
+        public WideDoor() {
+            super("door", 2);
+            voidCall(Door.Swing.class, (swing, context) -> context.emit(new Opened(1, Optional.of(80))));
         }
     }
 
@@ -151,17 +163,25 @@ class LedgerSourceTaskTest {
 
     @Test
     void anEventThatAReleaseAddsIsPublished() throws Exception {
+        assertThat(valuePublishedAfter(new LockableDoor())).isEqualTo(Map.of("code", "7"));
+    }
+
+    @Test
+    void aFieldThatAReleaseAddsIsPublished() throws Exception {
+        assertThat(valuePublishedAfter(new WideDoor())).isEqualTo(Map.of("number", 1, "width", 80));
+    }
+
+    private Object valuePublishedAfter(RecordContract release) throws InterruptedException {
         LedgerSourceTask task = start("ledger.contract", "door");
         Town.call(node, new Door.Swing(1));
         poll(task, 2);
 
-        Town.release(node, new LockableDoor());
+        Town.release(node, release);
         while (node.state().schemas().get("door").schema().version() < 2) {
             makeBlocks(1);
         }
         Town.call(node, new Door.Swing(1));
-
-        assertThat(member(poll(task, 1).get(0), "value")).isEqualTo(Map.of("code", "7"));
+        return member(poll(task, 1).get(0), "value");
     }
 
     @Test
@@ -291,6 +311,21 @@ class LedgerSourceTaskTest {
             String address = other.uri().toString();
             assertFails(start("ledger.contract", "door", "ledger.gateways", address), "was restored");
             assertFails(start("ledger.log", "audit", "ledger.gateways", address), "was restored");
+        }
+    }
+
+    @Test
+    void aLogThatIsShorterThanTheOffsetFailsTheTask() throws Exception {
+        log(node).append("kept").join();
+        log(node).append("lost").join();
+        commit(poll(start("ledger.log", "audit"), 2).get(1));
+        HttpGateway other = HttpGateway.listen("127.0.0.1", 0).publicScope("");
+
+        try (Ledger restored = open("restored", other)) {
+            String address = other.uri().toString();
+            assertFails(start("ledger.log", "audit", "ledger.gateways", address), "has 0 entries", "was restored");
+            log(restored).append("new").join();
+            assertFails(start("ledger.log", "audit", "ledger.gateways", address), "has 1 entries", "was restored");
         }
     }
 
