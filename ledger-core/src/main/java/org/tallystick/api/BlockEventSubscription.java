@@ -8,9 +8,10 @@ import org.tallystick.contract.Event;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Receipt;
+import org.tallystick.support.internal.ListenerExecutor;
 
 /** Extracts the events of one type from a subscription to an embedded ledger's blocks. */
-final class BlockEventSubscription<E extends Event> implements EventSubscription {
+final class BlockEventSubscription<E extends Event> implements EventSubscription, ListenerExecutor {
     private final LedgerState state;
     private final ContractId contract;
     private final Class<E> type;
@@ -45,6 +46,11 @@ final class BlockEventSubscription<E extends Event> implements EventSubscription
             }
         }
         position = ChainCursor.after(block.height(), block.hash());
+    }
+
+    @Override
+    public void runAsListener(Runnable task) {
+        ((ListenerExecutor) blocks).runAsListener(task);
     }
 
     @Override

@@ -1,35 +1,33 @@
 package org.tallystick.api;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import org.tallystick.contract.store.LogContract;
 import org.tallystick.contract.store.LogContract.Appended;
 import org.tallystick.contract.store.LogEntry;
 import org.tallystick.contract.store.StoreRecords;
 import org.tallystick.model.LedgerException;
+import org.tallystick.support.internal.ListenerExecutor;
 import org.tallystick.support.internal.StoreListener;
+import org.tallystick.support.internal.Throwables;
 
 /**
- * A subscription to a log. It reads all entries from the state, which is never pruned: first the existing ones, page by page,
- * and then those that events announce. It runs on the client's callback threads, one at a time.
+ * A subscription to a log. It reads all entries from the state, which is never pruned; events only announce that there are more.
+ * At most one page is being read or delivered at a time, and no thread waits for a read.
  */
 final class LogSubscription implements Subscription {
-    /** How often the first page is read again to get off the subscriber's thread. */
-    private static final int MAX_REPEATED_STARTS = 16;
-
-    private final LedgerClient ledger;
     private final AppendOnlyLog log;
     private final Consumer<LogEntry> listener;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private volatile ListenerExecutor executor = Runnable::run;
+    private volatile CompletableFuture<Void> delivery = CompletableFuture.completedFuture(null);
+    private volatile boolean isStopped;
     private volatile long next;
+    private volatile long announcedSize; // written under this
+    private boolean isReading = true; // guarded by this
 
-    /** A page, and a block whose entries it includes unless it has a successor. */
-    private record Backlog(BlockRef block, LogContract.Page page) {}
-
-    private LogSubscription(LedgerClient ledger, AppendOnlyLog log, long from, Consumer<LogEntry> listener) {
-        this.ledger = ledger;
+    private LogSubscription(AppendOnlyLog log, long from, Consumer<LogEntry> listener) {
         this.log = log;
         this.next = from;
         this.listener = listener;
@@ -39,77 +37,96 @@ final class LogSubscription implements Subscription {
         if (from < 0) {
             throw new IllegalArgumentException("an index is at least 0, not " + from);
         }
-        LogSubscription subscription = new LogSubscription(ledger, log, from, listener);
-        subscription.catchUp(MAX_REPEATED_STARTS);
+        LogSubscription subscription = new LogSubscription(log, from, listener);
+        ledger.latestBlock()
+                .thenAccept(block -> subscription.follow(ledger, block))
+                .exceptionally(subscription::fail);
         return subscription;
     }
 
-    /** A read that completes before its callback is attached runs it on this thread, where the listener must not block. */
-    private void catchUp(int repeats) {
-        Thread starter = Thread.currentThread();
-        CompletableFuture<Void> attached = new CompletableFuture<>();
-        ledger.latestBlock()
-                .thenCompose(block -> readPage().thenApply(page -> new Backlog(block, page)))
-                .thenAccept(backlog -> {
-                    if (repeats > 0 && !attached.isDone() && starter.equals(Thread.currentThread())) {
-                        catchUp(repeats - 1);
-                    } else {
-                        continueWith(backlog);
-                    }
-                })
-                .exceptionally(this::fail);
-        attached.complete(null);
-    }
-
-    private void continueWith(Backlog backlog) {
-        deliver(backlog.page());
-        if (ended.isDone()) {
-            return;
-        } else if (backlog.page().next().isPresent()) {
-            catchUp(0);
-            return;
-        }
-        BlockRef block = backlog.block();
+    /** The first read includes the block, and events announce what follows it. */
+    private void follow(LedgerClient ledger, BlockRef block) {
         Subscription events = ledger.subscribe(
                 Appended.class,
                 ChainCursor.after(block.height(), block.hash()),
                 new StoreListener<>(log.name(), "", this::onAppended));
-        events.ended().thenRun(() -> ended.complete(null)).exceptionally(this::fail);
+        if (events instanceof ListenerExecutor own) {
+            executor = own;
+        }
+        events.ended().exceptionally(this::fail);
         closed.thenRun(events::close).exceptionally(this::fail);
+        executor.runAsListener(this::readPage);
     }
 
     private void onAppended(FinalEvent<Appended> appended) {
         Appended event = appended.event();
-        while (event.log().equals(log.name()) && next < event.index() + event.count() && !ended.isDone()) {
-            LogContract.Page page = readPage().join();
-            if (page.entries().isEmpty()) {
-                throw new LedgerException(
-                        "entry " + next + " of the " + log + " was announced, but cannot be read; subscribe again");
-            }
-            deliver(page);
+        if (event.log().equals(log.name()) && announce(event.index() + event.count())) {
+            readPage();
         }
     }
 
-    private CompletableFuture<LogContract.Page> readPage() {
-        return log.read(next, StoreRecords.MAX_PAGE_SIZE);
+    /** Returns whether the caller must start reading. */
+    private synchronized boolean announce(long size) {
+        announcedSize = Math.max(announcedSize, size);
+        return !isReading && continueReading();
+    }
+
+    private synchronized boolean continueReading() {
+        isReading = next < announcedSize;
+        return isReading;
+    }
+
+    private void readPage() {
+        if (!isStopped) {
+            boolean isAnnounced = next < announcedSize;
+            log.read(next, StoreRecords.MAX_PAGE_SIZE)
+                    .thenAccept(page -> executor.runAsListener(() -> onPage(page, isAnnounced)))
+                    .exceptionally(this::abort);
+        }
+    }
+
+    private void onPage(LogContract.Page page, boolean isAnnounced) {
+        if (isAnnounced && page.entries().isEmpty()) {
+            throw new LedgerException(
+                    "entry " + next + " of the " + log + " was announced, but cannot be read; subscribe again");
+        }
+        deliver(page);
+        if (page.next().isPresent() || continueReading()) {
+            readPage();
+        }
     }
 
     private void deliver(LogContract.Page page) {
-        for (LogEntry entry : page.entries()) {
-            if (ended.isDone()) {
-                return;
+        delivery = new CompletableFuture<>();
+        try {
+            for (LogEntry entry : page.entries()) {
+                if (isStopped) {
+                    return;
+                }
+                listener.accept(entry);
+                next = entry.index() + 1;
             }
-            listener.accept(entry);
-            next = entry.index() + 1;
+        } finally {
+            delivery.complete(null);
         }
     }
 
+    /** Fails, and gives up the subscription to events, which has not failed. */
+    private Void abort(Throwable failure) {
+        fail(failure);
+        closed.complete(null);
+        return null;
+    }
+
+    /** Lets a listener call return first, so that the application knows where to resume. Closing the ledger does not wait. */
     private Void fail(Throwable failure) {
-        Throwable cause = failure;
-        while (cause instanceof CompletionException && cause.getCause() != null) {
-            cause = cause.getCause();
+        Throwable cause = Throwables.unwrap(failure);
+        isStopped = true;
+        if (cause instanceof LedgerClosedException) {
+            ended.completeExceptionally(cause);
+        } else {
+            var unused = delivery.thenRun(() -> ended.completeExceptionally(cause));
         }
-        ended.completeExceptionally(cause);
         return null;
     }
 
@@ -120,6 +137,7 @@ final class LogSubscription implements Subscription {
 
     @Override
     public void close() {
+        isStopped = true;
         ended.complete(null);
         closed.complete(null);
     }

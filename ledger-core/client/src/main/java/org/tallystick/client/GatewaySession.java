@@ -35,6 +35,7 @@ final class GatewaySession implements AutoCloseable {
     private final ClientSettings settings;
     private final NodeRuntime runtime;
     private final Executor callbacks;
+    private final Executor listeners;
     private final CallbackDispatcher dispatcher;
     private final HttpTransport transport;
     private final GatewayPool pool;
@@ -60,6 +61,7 @@ final class GatewaySession implements AutoCloseable {
                 settings.clock(),
                 SystemRuntime.DRAIN_TIMEOUT);
         this.callbacks = runtime.callbacks("callbacks");
+        this.listeners = runtime.callbacks("subscriptions"); // so that blocked listeners never delay responses
         this.dispatcher = new CallbackDispatcher(callbacks);
         Executor requests = runtime.callbacks("requests"); // a signer may block
         this.transport = new HttpTransport(
@@ -168,6 +170,10 @@ final class GatewaySession implements AutoCloseable {
 
     Executor callbacks() {
         return callbacks;
+    }
+
+    Executor listeners() {
+        return listeners;
     }
 
     CallbackDispatcher dispatcher() {

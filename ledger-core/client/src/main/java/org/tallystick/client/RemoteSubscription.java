@@ -13,12 +13,13 @@ import org.tallystick.api.EventSubscription;
 import org.tallystick.api.FinalEvent;
 import org.tallystick.contract.Event;
 import org.tallystick.support.ThrottledLogger;
+import org.tallystick.support.internal.ListenerExecutor;
 
 /**
  * The application's end of a subscription: a queue of events, which one callback thread at a time passes to the listener. A
  * {@link SubscriptionGroup} fills it until it {@linkplain #isFull is full}. Thread-safe.
  */
-final class RemoteSubscription<E extends Event> implements EventSubscription {
+final class RemoteSubscription<E extends Event> implements EventSubscription, ListenerExecutor {
     private static final ThrottledLogger LOG = ThrottledLogger.of(RemoteSubscription.class);
     private static final long MAX_QUEUED_BYTES = 1 << 20;
     private static final long MAX_QUEUED_BYTES_OF_CLIENT = 32 << 20;
@@ -79,6 +80,19 @@ final class RemoteSubscription<E extends Event> implements EventSubscription {
         onChange.run();
     }
 
+    @Override
+    public void runAsListener(Runnable task) {
+        session.listeners().execute(() -> callListener(task));
+    }
+
+    private void callListener(Runnable call) {
+        try {
+            call.run();
+        } catch (Throwable e) { // a listener in another language can throw a checked exception
+            fail(e);
+        }
+    }
+
     void fail(Throwable failure) {
         if (result.completeExceptionally(failure)) {
             LOG.warn("a subscription has ended at {}", position, failure);
@@ -112,7 +126,7 @@ final class RemoteSubscription<E extends Event> implements EventSubscription {
         boolean isClientFull = queuedBytesOfClient.addAndGet(bytes) > MAX_QUEUED_BYTES_OF_CLIENT;
         isFull |= queuedBytes > (isClientFull ? RESERVED_BYTES : MAX_QUEUED_BYTES);
         if (queue.size() == 1) {
-            session.callbacks().execute(this::deliverFirst);
+            session.listeners().execute(this::deliverFirst);
         }
     }
 
@@ -125,16 +139,14 @@ final class RemoteSubscription<E extends Event> implements EventSubscription {
     }
 
     private void deliverFirst() {
-        try {
+        callListener(() -> {
             for (FinalEvent<E> event : first().events()) {
                 if (!isOver()) {
                     listener.accept(event);
                     position = event.at().next();
                 }
             }
-        } catch (Throwable e) { // a listener in another language can throw a checked exception
-            fail(e);
-        }
+        });
         if (removeFirst()) {
             onChange.run();
         }
@@ -150,7 +162,7 @@ final class RemoteSubscription<E extends Event> implements EventSubscription {
         queuedBytes -= bytes;
         queuedBytesOfClient.addAndGet(-bytes);
         if (!queue.isEmpty()) {
-            session.callbacks().execute(this::deliverFirst);
+            session.listeners().execute(this::deliverFirst);
             return false;
         }
         moveTo(afterQueue);

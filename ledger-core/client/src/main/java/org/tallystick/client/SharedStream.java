@@ -39,6 +39,9 @@ import org.tallystick.support.ThrottledLogger;
  * <p>The gateway checks the earliest position. It also marks the end of every block with its hash, with which the stream checks
  * the other positions as it passes them. A stream without a new block moves on to the next gateway, since its node may be cut off
  * from the others.
+ *
+ * <p>The stream works in passes. A pass lasts until its members have reached the block that was the head when it began. A
+ * subscription that is behind all of them waits for the next pass, so newcomers cannot keep the others from advancing.
  */
 final class SharedStream<E extends Event> {
     private static final ThrottledLogger LOG = ThrottledLogger.of(SharedStream.class);
@@ -54,6 +57,8 @@ final class SharedStream<E extends Event> {
     private boolean isBackingOff;
     private int failures;
     private long scannedHeight;
+    private Set<StreamMember<E>> pass = Set.of();
+    private long passEndHeight;
 
     /**
      * What a stream needs of its group.
@@ -96,7 +101,7 @@ final class SharedStream<E extends Event> {
     /** Serves those of the candidates that are ready. A request in flight is answered first, so changes cannot starve it. */
     void serve(List<StreamMember<E>> candidates) {
         List<StreamMember<E>> ready =
-                candidates.stream().filter(StreamMember::isReady).toList();
+                admit(candidates.stream().filter(StreamMember::isReady).toList());
         if (isIdle) {
             nextGateway = owner.lastGateway().get();
         }
@@ -108,6 +113,35 @@ final class SharedStream<E extends Event> {
                 && connection.map(open -> open.shouldMakeWayFor(ready)).orElse(true)) {
             connect(ready, nextMode, true);
         }
+    }
+
+    /** Returns those that belong to the current pass, or begins a new one with all. */
+    private List<StreamMember<E>> admit(List<StreamMember<E>> ready) {
+        List<ChainCursor> positions = ready.stream()
+                .filter(pass::contains)
+                .map(StreamMember::position)
+                .toList();
+        Optional<ChainCursor> earliest = positions.stream().reduce(SharedStream::earlier);
+        long head = owner.headHeight().getAsLong();
+        long furthest = positions.stream().mapToLong(ChainCursor::height).reduce(head, Math::max);
+        passEndHeight = Math.min(passEndHeight, furthest); // a gateway may have overstated the head
+        List<StreamMember<E>> admitted = ready;
+        if (earliest.isEmpty() || earliest.get().height() >= passEndHeight) {
+            passEndHeight = Math.max(head, scannedHeight);
+        } else {
+            admitted = ready.stream()
+                    .filter(member -> !member.position().isBefore(earliest.get()))
+                    .toList();
+        }
+        if (admitted.size() < ready.size()) {
+            owner.regroup().run();
+        }
+        pass = new HashSet<>(admitted);
+        return admitted;
+    }
+
+    private static ChainCursor earlier(ChainCursor one, ChainCursor other) {
+        return other.isBefore(one) ? other : one;
     }
 
     /** Reads on, if the stream was waiting for a listener. */
@@ -192,7 +226,7 @@ final class SharedStream<E extends Event> {
             this.initialSize = members.size();
             this.start = members.stream()
                     .map(StreamMember::position)
-                    .reduce((one, other) -> other.isBefore(one) ? other : one)
+                    .reduce(SharedStream::earlier)
                     .orElseThrow();
             this.position = start;
             this.mode = mode;

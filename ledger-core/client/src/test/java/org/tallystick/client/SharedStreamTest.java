@@ -12,21 +12,26 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.api.AppendOnlyLog;
 import org.tallystick.api.BlocksPrunedException;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.api.EventSubscription;
 import org.tallystick.api.HistoryMismatchException;
 import org.tallystick.api.KeyValueStore;
+import org.tallystick.api.LedgerClient;
 import org.tallystick.api.Retention;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.LogContract;
 import org.tallystick.fixtures.Town;
+import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -127,6 +132,76 @@ class SharedStreamTest extends RemoteFixture {
             await(() -> received.size() == expected);
         }
         assertThat(received).hasSameElementsAs(names);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void moreLogSubscriptionsThanThreadsReceiveEveryEntry(boolean isRemote) {
+        LedgerClient client = isRemote ? connect(first.uri()) : node;
+        AppendOnlyLog log = node.log("audit").as(node.account(MUNICIPALITY));
+        int count = SystemRuntime.MAX_BLOCKED + 100;
+        List<List<String>> received = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            List<String> own = new CopyOnWriteArrayList<>();
+            received.add(own);
+            client.log("audit").subscribe(0, entry -> own.add(entry.text()));
+        }
+
+        List<String> texts = new ArrayList<>();
+        for (String text : keys("entry", 0, 2)) {
+            texts.add(text);
+            log.append(text).join();
+            assertThat(client.latestBlock()).succeedsWithin(Duration.ofSeconds(90));
+            await(() -> received.stream().allMatch(texts::equals));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void listenersThatBlockEveryThreadDelayNoRead(boolean isRemote) {
+        LedgerClient client = isRemote ? connect(first.uri()) : node;
+        node.log("audit").as(node.account(MUNICIPALITY)).append("entry").join();
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        AtomicInteger calls = new AtomicInteger();
+        Runnable blocking = () -> {
+            calls.incrementAndGet();
+            released.join();
+        };
+        try {
+            for (int i = 0; i < SystemRuntime.MAX_BLOCKED / 2; i++) {
+                client.log("audit").subscribe(0, entry -> blocking.run());
+                client.keyValueStore("prices").subscribe("", ChainCursor.START, change -> blocking.run());
+            }
+            await(() -> calls.get() == SystemRuntime.MAX_BLOCKED);
+
+            assertThat(client.log("audit").size())
+                    .succeedsWithin(Duration.ofSeconds(90))
+                    .isEqualTo(1L);
+        } finally {
+            released.complete(null);
+        }
+    }
+
+    /** Each response has a part of the history, and brings a newcomer. A short history is served by the live stream. */
+    @ParameterizedTest
+    @ValueSource(ints = {20, 60})
+    void newcomersAtAnEarlierPositionStarveNobody(int blocks) {
+        ChainCursor start = head();
+        List<String> keys = keys("k", 0, blocks);
+        keys.forEach(key -> prices.put(key, "x".repeat(200)).join());
+        RemoteLedger client = connect(proxy.uri());
+        List<Watch> newcomers = new CopyOnWriteArrayList<>();
+        proxy.on("receipts", request -> {
+            newcomers.add(watch(client, "k", start));
+            request.pass(request.exchange.getRequestURI().toString(), 4_000);
+        });
+
+        Watch earliest = watch(client, "k", start);
+
+        awaitHead(List.of(earliest));
+        awaitHead(List.of(newcomers.get(0)));
+        assertThat(earliest.keys()).isEqualTo(keys);
+        assertThat(newcomers.get(0).keys()).isEqualTo(keys);
     }
 
     @Test

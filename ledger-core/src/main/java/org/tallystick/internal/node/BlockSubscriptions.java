@@ -23,6 +23,7 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.support.ThrottledLogger;
+import org.tallystick.support.internal.ListenerExecutor;
 
 /** Delivers final blocks from the current node to subscriptions, each of which progresses independently. */
 final class BlockSubscriptions {
@@ -87,7 +88,7 @@ final class BlockSubscriptions {
         feeds.forEach(feed -> feed.terminate(new LedgerClosedException()));
     }
 
-    private final class Feed implements Subscription {
+    private final class Feed implements Subscription, ListenerExecutor {
         private final BlockListener listener;
         private final CompletableFuture<Void> ended = new CompletableFuture<>();
         private final AtomicInteger woken = new AtomicInteger(); // 0 while waiting for a new block
@@ -164,19 +165,31 @@ final class BlockSubscriptions {
                 failOnMismatch();
                 return;
             }
+            if (callListener(found.height(), () -> listener.onBlock(found))) {
+                seen = ChainCursor.after(found.height(), found.hash());
+                attempts = 0;
+                readNext();
+            }
+        }
+
+        @Override
+        public void runAsListener(Runnable task) {
+            callbacks.execute(() -> callListener(seen.height(), task));
+        }
+
+        /** Returns whether the call succeeded. */
+        private boolean callListener(long height, Runnable call) {
             try {
-                listener.onBlock(found);
-            } catch (RuntimeException | Error e) { // an application's listener must not fail the node
+                call.run();
+                return true;
+            } catch (Throwable e) { // an application's listener must not fail the node
                 fail(
                         e,
-                        "A subscription was terminated at block " + found.height() + " because its listener threw "
+                        "A subscription was terminated at block " + height + " because its listener threw "
                                 + e.getClass().getName()
                                 + ". See the log, close the subscription, and subscribe again.");
-                return;
+                return false;
             }
-            seen = ChainCursor.after(found.height(), found.hash());
-            attempts = 0;
-            readNext();
         }
 
         /** Retries later, as a node whose store fails may be restarted. */
