@@ -77,7 +77,7 @@ class PrunedLogIT {
                 LocalCluster.in(directory).validators(1).observers(1).create()) {
             Ledger validator = cluster.start(0, builder -> builder.retention(shortest));
             cluster.awaitRunning(0);
-            appendOnce.apply(validator);
+            assertThat(appendOnce.apply(validator)).isZero();
             long firstHeight = validator.head().height();
             while (validator.head().height() < firstHeight + 600) {
                 validator.log("filler").append("a block").join();
