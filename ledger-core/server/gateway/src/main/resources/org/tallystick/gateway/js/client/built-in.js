@@ -27,7 +27,7 @@ const LABEL_HASHES = new Map([
   ['accounts', '5f98c0d1e0cef88fab9f2c36deda77077357fe0e84bcfa5ccf1869fd364765ad'],
   ['approvals', 'dd695c42e8d08018b2c4e8283fbf23fc755baba86c577b8171020163b77cd00b'],
   ['attachments', 'a970a20a2af66059c00be71553642fab6eadde9b6e6fcfc71e0d1feeb1ba8a6b'],
-  ['batch', '44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a'],
+  ['batch', '146967cb3003d4da8ca00a3d307c1e6bf71e3e74729620dfaaff95903a0c4b75'],
   ['bridge', '1e898def9043e7470dc713f9dd91d85303b430b77d40602445921cac6d420ff1'],
   ['fees', '533679da12ab48d16e875b9edaefe1be24dc8a65b15efe445121bb5008fb3f83'],
   ['governance', '11304bc4cdf6c34401be2e5a585b6ee008dd758e92b700d032d684b61e665fb0'],
