@@ -162,6 +162,15 @@ class GatewayHistoryTest extends GatewayFixture {
     }
 
     @Test
+    void aNodeThatIsBehindClosesTheConnectionSoThatABalancerCanChooseAnother() {
+        assertThat(send(request("/v1/status").header("ledger-min-height", "1000"))
+                        .headers()
+                        .firstValue("connection"))
+                .contains("close");
+        assertThat(get("/v1/absent").headers().firstValue("connection")).isNotEqualTo(Optional.of("close"));
+    }
+
+    @Test
     void pollingDeliversEachMessageOnceAndSaysWhenToAskAgain() {
         give(ledger, "x".repeat(3_000), 14);
         List<String> messages = new ArrayList<>();

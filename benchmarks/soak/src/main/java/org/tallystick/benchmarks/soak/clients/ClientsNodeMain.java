@@ -1,7 +1,7 @@
 package org.tallystick.benchmarks.soak.clients;
 
-import java.net.InetAddress;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;

@@ -56,7 +56,9 @@ final class Nemesis {
     void run(Duration duration) throws IOException, InterruptedException {
         long start = System.nanoTime();
         TimeUnit.MILLISECONDS.sleep(2 * CALM.toMillis());
-        for (int round = 0; round < NodeFault.values().length || System.nanoTime() - start < duration.toNanos(); round++) {
+        for (int round = 0;
+                round < NodeFault.values().length || System.nanoTime() - start < duration.toNanos();
+                round++) {
             NodeFault fault = NodeFault.values()[round % NodeFault.values().length];
             int first = round == 0 ? SoakNetwork.FIRST_VICTIM : random.nextInt(SoakNetwork.NODES);
             List<Integer> nodes = IntStream.range(first, first + fault.nodes)

@@ -56,7 +56,8 @@ enum SeededBug {
                 group.repeat(client, period.multipliedBy(5), new WriteWorkload(client)::writeBurst);
             case FORGETS_HEIGHT -> {
                 for (URI gateway : group.network().gateways()) {
-                    SoakClient backend = client.through(group.connect(group.builder(List.of(gateway)).allowStaleReads()));
+                    SoakClient backend = client.through(
+                            group.connect(group.builder(List.of(gateway)).allowStaleReads()));
                     group.repeat(client, period, new ReadWorkload(backend)::readSize);
                 }
             }
@@ -77,7 +78,8 @@ enum SeededBug {
             case TRUSTS_RECEIPTS -> group.builder(List.of(network.liar())).trustGateways();
             case TRUSTS_REFUSALS, ACCEPTS_OLD_PROOFS -> group.builder(List.of(network.liar()));
             case LOCAL_BARRIER, IGNORES_TOKENS ->
-                group.builder(List.of(network.gateways().get(SoakNetwork.FIRST_VICTIM))).allowStaleReads();
+                group.builder(List.of(network.gateways().get(SoakNetwork.FIRST_VICTIM)))
+                        .allowStaleReads();
             default -> group.builder(network.gateways());
         };
     }
