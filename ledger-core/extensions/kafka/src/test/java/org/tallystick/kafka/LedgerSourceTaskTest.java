@@ -77,7 +77,7 @@ class LedgerSourceTaskTest {
             super("door", 1);
             voidCall(Swing.class, (swing, context) -> {
                 for (int number = 0; number < swing.times(); number++) {
-                    context.emit(new Opened(number));
+                    context.emit(new Door.Opened(number));
                     context.emit(new Closed(number));
                 }
             });
@@ -100,7 +100,7 @@ class LedgerSourceTaskTest {
 
         public WideDoor() {
             super("door", 2);
-            voidCall(Door.Swing.class, (swing, context) -> context.emit(new Opened(1, Optional.of(80))));
+            voidCall(Door.Swing.class, (swing, context) -> context.emit(new WideDoor.Opened(1, Optional.of(80))));
         }
     }
 

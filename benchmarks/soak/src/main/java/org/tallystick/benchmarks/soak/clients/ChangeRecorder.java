@@ -58,7 +58,7 @@ final class ChangeRecorder {
                 ? LogContract.Appended.class
                 : KeyValueContract.KeyChanged.class;
         try {
-            return (Event) ledger.codecs().codec(type).event(event);
+            return ledger.codecs().codec(type).event(event);
         } catch (MalformedException e) {
             throw new IllegalStateException("a final block has an invalid event", e);
         }
