@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.model.AccountId;
@@ -20,6 +21,7 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.support.Backoff;
+import org.tallystick.support.internal.Throwables;
 
 /**
  * Submits signed transactions, and lets them wait in FIFO order while the node has no capacity.
@@ -52,6 +54,7 @@ final class SubmissionQueues {
         Key key;
         long arrival;
         int timedRetries;
+        volatile Rejection lastRejection; // null if there was none
         volatile SubmitResult doubt; // the last refusal of a gateway that can still submit it; null if there was none
 
         Entry(SignedTransaction transaction) {
@@ -128,7 +131,8 @@ final class SubmissionQueues {
                     if (result instanceof SubmitResult.Indeterminate) {
                         entry.doubt = result;
                     }
-                    requeue(entry, result.refusal().orElseThrow());
+                    entry.lastRejection = result.refusal().orElseThrow();
+                    requeue(entry, entry.lastRejection);
                     return;
                 }
                 onOutcome(entry, wasPending).forEach(this::drain); // before the caller can submit its next call
@@ -136,6 +140,8 @@ final class SubmissionQueues {
                     entry.complete(result);
                 } else if (entry.doubt != null) {
                     entry.outcome.complete(entry.doubt);
+                } else if (entry.lastRejection != null && Throwables.unwrap(fault) instanceof LedgerClosedException) {
+                    entry.complete(new SubmitResult.Rejected(entry.lastRejection)); // like those that still wait
                 } else {
                     entry.outcome.completeExceptionally(fault);
                 }
