@@ -373,6 +373,16 @@ final class HealthMonitor {
                 .orElse(own);
     }
 
+    /** Whether the node has no reason to assume that it lacks a final block. The only validator has none while it starts. */
+    boolean isInSync() {
+        Health now = health();
+        ValidatorSet validators = chain.head().epochInfo().config().validators();
+        return now.isRunning()
+                || (now.state() == State.STARTING
+                        && validators.size() == 1
+                        && validators.indexOf(self).isPresent());
+    }
+
     private static Health stalled(Finding reason) {
         return Health.of(State.STALLED, reason);
     }

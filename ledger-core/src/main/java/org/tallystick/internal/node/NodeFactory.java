@@ -300,12 +300,7 @@ public final class NodeFactory {
                 coordinator,
                 new BroadcastPacer(runtime, mempool, broadcaster, coordinator::notifyEngine),
                 new SubmissionTracker(
-                        self,
-                        payers,
-                        chain,
-                        submissions,
-                        supervisor.meters().rejections,
-                        () -> health.health().isRunning()));
+                        self, payers, chain, submissions, supervisor.meters().rejections, () -> health.isInSync()));
         gossip = new TransactionGossip(lifecycle, payers, filter, queue, coordinator, peers, broadcaster);
     }
 
