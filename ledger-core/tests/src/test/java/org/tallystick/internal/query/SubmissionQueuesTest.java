@@ -167,6 +167,7 @@ class SubmissionQueuesTest {
         List<CompletableFuture<SubmitResult>> calls = submitLanes(10_000);
         isClosed = true;
         scheduler.run(Duration.ofMillis(20).toNanos());
-        assertThat(calls).allMatch(CompletableFuture::isCompletedExceptionally);
+        assertThat(calls.get(0)).as("the call that the node has rejected").isCompletedWithValue(BUSY);
+        assertThat(calls.subList(1, calls.size())).allMatch(CompletableFuture::isCompletedExceptionally);
     }
 }
