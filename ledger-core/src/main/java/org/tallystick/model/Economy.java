@@ -11,7 +11,7 @@ import org.tallystick.support.Experimental;
 
 /**
  * The fee token of a ledger, and its initial fee terms. The token is an asset of the contract {@code token} whose issuer has no
- * keys, so its supply is fixed by the genesis, minus what slashing burns.
+ * keys, so its supply is fixed by the genesis, minus what is burned. It has no decimals.
  *
  * @param symbol an upper-case letter followed by at most 31 of A-Z, 0-9, '.', '-'
  * @param balances 1 to {@link #MAX_BALANCES} initial balances, at most 2⁶³ − 1 in total; sorted by account

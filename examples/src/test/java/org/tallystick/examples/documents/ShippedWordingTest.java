@@ -68,19 +68,10 @@ class ShippedWordingTest {
                     "UnbondingStake.amount",
                     "Withdraw",
                     "Withdrawn.amount",
-                    "burned",
                     "leftOver",
                     "offences"),
             "token",
-            Set.of(
-                    "Issue.amount",
-                    "Issued.amount",
-                    "Issued.supply",
-                    "Transfer.amount",
-                    "Transferred.amount",
-                    "Asset.supply",
-                    "BalanceOf",
-                    "balances"));
+            Set.of("StoredAllowance.amount", "BalanceOf", "balances"));
 
     private record Shipped(Path source, String packageName, String name) {}
 

@@ -224,7 +224,7 @@ record RoundRules(
             distributed = distributed.plus(part);
         }
         context.moveTokens(FeesContract.ACCOUNT, StakingContract.ACCOUNT, distributed);
-        TokenBurner.burn(tables, StakingContract.ACCOUNT, forfeited, context);
+        TokenBurner.burn(StakingContract.ACCOUNT, forfeited, context);
         tables.leftOver().set(context, fees.minus(distributed));
         context.emit(new RoundClosed(round.number(), rewarded, paid, forfeited));
     }

@@ -66,7 +66,7 @@ record SlashingRules(
         }
         AccountId operator = charge.offence().operator();
         Amount fine = slash(operator, charge.era(), context);
-        TokenBurner.burn(tables, StakingContract.ACCOUNT, fine, context);
+        TokenBurner.burn(StakingContract.ACCOUNT, fine, context);
         tables.offences().put(context, charge.offence(), fine);
         registry.update(context, operator, registry.require(context, operator).with(Standing.CONVICTED, 0));
         context.emit(new Slashed(operator, evidence.epoch(), fine));

@@ -103,7 +103,6 @@ public final class StakingContract extends RecordContract {
             table("downtimes", PublicKey.class, Downtime.class),
             value("round", Round.class),
             value("leftOver", Amount.class),
-            value("burned", Amount.class),
             value("roundsToFollow", Integer.class),
             value("electionWanted", Boolean.class),
             value("stakeLeft", Boolean.class));

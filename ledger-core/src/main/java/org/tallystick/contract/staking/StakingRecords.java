@@ -173,7 +173,7 @@ public final class StakingRecords {
      * The ledger's token. The current supply plus the burned amount equals the genesis supply.
      *
      * @param collected the fees that the next round will distribute
-     * @param burned burned stake, plus the rewards that validators forfeited
+     * @param burned slashed stake, the rewards that validators forfeited, and what holders have burned
      */
     public record TokenFigures(@MaxBytes(32) String symbol, Amount supply, Amount collected, Amount burned) {}
 

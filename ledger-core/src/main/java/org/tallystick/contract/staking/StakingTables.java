@@ -53,7 +53,6 @@ record StakingTables(
         StateMap<PublicKey, Downtime> downtimes,
         StateValue<Round> round,
         StateValue<Amount> leftOver,
-        StateValue<Amount> burned,
         StateValue<Integer> roundsToFollow,
         StateValue<Boolean> electionWanted,
         StateValue<Boolean> stakeLeft) {

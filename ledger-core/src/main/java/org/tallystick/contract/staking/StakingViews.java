@@ -63,7 +63,7 @@ record StakingViews(
                 issued.symbol(),
                 issued.supply(),
                 state.query(new TokenContract.BalanceOf(asset, FeesContract.ACCOUNT)),
-                tables.burned().get(state).orElse(Amount.ZERO));
+                issued.burned());
     }
 
     Optional<Profile> profile(StateReader state, AccountId operator) {

@@ -15,7 +15,7 @@ final class TokenBurner {
 
     private TokenBurner() {}
 
-    static void burn(StakingTables tables, AccountId from, Amount amount, SystemContext context) throws ContractRevert {
+    static void burn(AccountId from, Amount amount, SystemContext context) throws ContractRevert {
         if (amount.isZero()) {
             return;
         }
@@ -35,8 +35,9 @@ final class TokenBurner {
                         new TokenContract.Asset(
                                 before.issuer(),
                                 before.symbol(),
-                                before.supply().minus(amount)));
-        tables.burned()
-                .set(context, tables.burned().get(context).orElse(Amount.ZERO).plus(amount));
+                                before.decimals(),
+                                before.cap(),
+                                before.supply().minus(amount),
+                                before.burned().plus(amount)));
     }
 }

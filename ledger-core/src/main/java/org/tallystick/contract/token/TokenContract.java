@@ -1,18 +1,26 @@
 package org.tallystick.contract.token;
 
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.contract.AllowedWhilePaused;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Label;
+import org.tallystick.contract.Membership;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contract.Unit;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -22,8 +30,10 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.support.Experimental;
 
 /**
- * The built-in token contract: accounts issue assets and transfer amounts. An account can issue only its own assets, since
- * an asset's id is derived from its issuer. The balances of an asset always add up to its supply.
+ * The built-in token contract: accounts issue, transfer and burn assets, and allow others to spend them. An account can issue
+ * only its own assets, since an asset's id is derived from its issuer. The balances of an asset always add up to its supply.
+ *
+ * <p>Every amount counts an asset's smallest unit; see {@link Asset#parse}. A contract holds tokens in its account, like a user.
  */
 public final class TokenContract extends RecordContract {
     /** The contract id. */
@@ -32,18 +42,54 @@ public final class TokenContract extends RecordContract {
     /** The contract version. */
     public static final int VERSION = 1;
 
+    /** The maximum number of decimals. It leaves room for a supply of nine billion whole tokens. */
+    public static final int MAX_DECIMALS = 9;
+
+    /** The maximum number of allowances that {@link AllowancesOf} returns. */
+    public static final int PAGE_SIZE = 100;
+
     private static final Bytes ASSET_TAG = Bytes.utf8("tallystick/asset");
+    private static final String OF_ASSET = "{asset}";
+    private static final String OF_SYMBOL = "{symbol}";
 
     /**
-     * Mints an amount of the sender's own asset, and returns the asset id. The first issue creates the asset.
+     * Creates an asset of the sender, without supply, and returns its id. Its decimals and cap never change.
+     *
+     * @param symbol an upper-case letter followed by at most 31 of A-Z, 0-9, '.', '-'
+     * @param decimals 0 to {@link #MAX_DECIMALS}; with 2, clients show an amount of 1250 as 12.50
+     * @param cap the maximum that can ever be issued, more than zero; burned tokens still count towards it
+     */
+    @Label(in = "en", value = "Create the asset {symbol} with {decimals} decimals. Cap: {cap}.")
+    @Label(in = "nl", value = "Maak het tegoed {symbol} met {decimals} decimalen. Plafond: {cap}.")
+    @Experimental
+    public record CreateAsset(
+            @MaxBytes(32) String symbol,
+            int decimals,
+            @Unit(OF_SYMBOL) Optional<Amount> cap) implements Call<Hash> {
+        /** Checks symbol, decimals and cap. */
+        public CreateAsset {
+            requireSymbol(symbol);
+            if (decimals < 0 || decimals > MAX_DECIMALS) {
+                throw new IllegalArgumentException("an asset has 0 to " + MAX_DECIMALS + " decimals, not " + decimals);
+            }
+            cap.ifPresent(TokenContract::requirePositive);
+        }
+    }
+
+    /**
+     * Mints an amount of the sender's own asset, and returns the asset id. An asset that does not exist yet is created without
+     * decimals or cap.
      *
      * @param symbol an upper-case letter followed by at most 31 of A-Z, 0-9, '.', '-'
      * @param to who receives it
      * @param amount more than zero
      */
-    @Label(in = "en", value = "Issue {amount} {symbol} to {to}.")
-    @Label(in = "nl", value = "Geef {amount} {symbol} uit aan {to}.")
-    public record Issue(@MaxBytes(32) String symbol, AccountId to, Amount amount) implements Call<Hash> {
+    @Label(in = "en", value = "Issue {amount} of your asset {symbol} to {to}.")
+    @Label(in = "nl", value = "Geef {amount} van uw tegoed {symbol} uit aan {to}.")
+    public record Issue(
+            @MaxBytes(32) String symbol,
+            AccountId to,
+            @Unit(OF_SYMBOL) Amount amount) implements Call<Hash> {
         /** Checks symbol and amount. */
         public Issue {
             requireSymbol(symbol);
@@ -59,12 +105,12 @@ public final class TokenContract extends RecordContract {
      * @param amount more than zero
      * @param memo for the parties' own use; it is stored on-chain permanently, so it must contain no personal data
      */
-    @Label(in = "en", value = "Transfer {amount} {asset} to {to}.")
-    @Label(in = "nl", value = "Maak {amount} {asset} over naar {to}.")
+    @Label(in = "en", value = "Transfer {amount} to {to} (asset {asset}).")
+    @Label(in = "nl", value = "Maak {amount} over naar {to} (tegoed {asset}).")
     public record Transfer(
             Hash asset,
             AccountId to,
-            Amount amount,
+            @Unit(OF_ASSET) Amount amount,
             @MaxBytes(1024) Bytes memo) implements Call<Void> {
         /** Checks the amount. */
         public Transfer {
@@ -77,52 +123,324 @@ public final class TokenContract extends RecordContract {
         }
     }
 
+    /**
+     * Allows an account or contract to take the sender's tokens with {@link TransferFrom}. It replaces the spender's earlier
+     * allowance for this asset, and reserves no tokens.
+     *
+     * @param amount the total that the spender may take; zero revokes the allowance
+     * @param expiresAt the first time at which it cannot be used; after the block's time, unless the amount is zero
+     * @param expected if present, the call reverts unless exactly this much is left of the earlier allowance, expired or not.
+     *     Use it to change an allowance, since the spender could otherwise take the old amount just before the change, and the new
+     *     one after it
+     */
+    @Label(in = "en", value = "Allow {spender} to take up to {amount} until {expiresAt} (asset {asset}).")
+    @Label(
+            in = "nl",
+            value = "Sta {spender} toe om tot {expiresAt} hoogstens {amount} af te schrijven (tegoed {asset}).")
+    @Experimental
+    public record Approve(
+            Hash asset,
+            AccountId spender,
+            @Unit(OF_ASSET) Amount amount,
+            Instant expiresAt,
+            @Unit(OF_ASSET) Optional<Amount> expected)
+            implements Call<Void> {
+        /** Replaces the earlier allowance, whatever is left of it. */
+        public Approve(Hash asset, AccountId spender, Amount amount, Instant expiresAt) {
+            this(asset, spender, amount, expiresAt, Optional.empty());
+        }
+    }
+
+    /**
+     * Moves an amount from an account that has {@linkplain Approve approved} the sender, and lowers the allowance by it. This
+     * needs an allowance even if the account is the sender's own.
+     *
+     * @param amount more than zero
+     */
+    @Label(in = "en", value = "Transfer {amount} from {from} to {to} (asset {asset}).")
+    @Label(in = "nl", value = "Maak {amount} over van {from} naar {to} (tegoed {asset}).")
+    @Experimental
+    public record TransferFrom(
+            Hash asset,
+            AccountId from,
+            AccountId to,
+            @Unit(OF_ASSET) Amount amount) implements Call<Void> {
+        /** Checks the amount. */
+        public TransferFrom {
+            requirePositive(amount);
+        }
+    }
+
+    /** Revokes all allowances that the sender has granted, however many. Send it after replacing a stolen key. */
+    @Label(in = "en", value = "Revoke all allowances that you have granted.")
+    @Label(in = "nl", value = "Trek al uw machtigingen in.")
+    @AllowedWhilePaused
+    @Experimental
+    public record RevokeAllowances() implements Call<Void> {}
+
+    /**
+     * Destroys an amount of the sender's own balance, which lowers the supply.
+     *
+     * @param amount more than zero
+     */
+    @Label(in = "en", value = "Burn {amount} (asset {asset}).")
+    @Label(in = "nl", value = "Vernietig {amount} (tegoed {asset}).")
+    @Experimental
+    public record Burn(Hash asset, @Unit(OF_ASSET) Amount amount) implements Call<Void> {
+        /** Checks the amount. */
+        public Burn {
+            requirePositive(amount);
+        }
+    }
+
     /** Returns an account's balance; zero if it holds none or the asset does not exist. */
     public record BalanceOf(Hash asset, AccountId account) implements Query<Amount> {}
 
-    /** Issuer, symbol and supply of an asset. */
+    /** Returns an asset's issuer, symbol, decimals, cap and supply; empty if it does not exist. */
     @Experimental
     public record AssetOf(Hash asset) implements Query<Optional<Asset>> {}
 
+    /** Returns a spender's allowance, even if it has expired; empty if there is none, or it is spent or revoked. */
+    @Experimental
+    public record AllowanceOf(Hash asset, AccountId owner, AccountId spender) implements Query<Optional<Allowance>> {}
+
+    /**
+     * Returns up to {@link #PAGE_SIZE} allowances that an account has granted, ordered by asset and spender.
+     *
+     * @param after the last allowance of the previous page
+     */
+    @Experimental
+    public record AllowancesOf(AccountId owner, Optional<Allowance> after) implements Query<List<Allowance>> {
+        /** The first page. */
+        public AllowancesOf(AccountId owner) {
+            this(owner, Optional.empty());
+        }
+    }
+
+    /** An asset was created, by {@link CreateAsset}. */
+    @Label(in = "en", value = "{issuer} created the asset {symbol} with {decimals} decimals ({asset}).")
+    @Label(in = "nl", value = "{issuer} maakte het tegoed {symbol} met {decimals} decimalen ({asset}).")
+    @Experimental
+    public record AssetCreated(
+            Hash asset,
+            AccountId issuer,
+            @MaxBytes(32) String symbol,
+            int decimals,
+            @Unit(OF_ASSET) Optional<Amount> cap)
+            implements Event {}
+
     /** An amount was minted; {@code supply} is the new total supply. */
-    @Label(in = "en", value = "{sender} issued {amount} {asset} to {to}.")
-    @Label(in = "nl", value = "{sender} gaf {amount} {asset} uit aan {to}.")
+    @Label(in = "en", value = "{amount} was issued to {to} (asset {asset}).")
+    @Label(in = "nl", value = "{amount} is uitgegeven aan {to} (tegoed {asset}).")
     @Experimental
-    public record Issued(Hash asset, AccountId to, Amount amount, Amount supply) implements Event {}
+    public record Issued(
+            Hash asset,
+            AccountId to,
+            @Unit(OF_ASSET) Amount amount,
+            @Unit(OF_ASSET) Amount supply) implements Event {}
 
-    /** An amount was transferred. */
-    @Label(in = "en", value = "{from} transferred {amount} {asset} to {to}.")
-    @Label(in = "nl", value = "{from} maakte {amount} {asset} over naar {to}.")
+    /** An amount was transferred, by its owner or by a spender. */
+    @Label(in = "en", value = "{amount} was transferred from {from} to {to} (asset {asset}).")
+    @Label(in = "nl", value = "{amount} is overgemaakt van {from} naar {to} (tegoed {asset}).")
     @Experimental
-    public record Transferred(Hash asset, AccountId from, AccountId to, Amount amount) implements Event {}
+    public record Transferred(
+            Hash asset,
+            AccountId from,
+            AccountId to,
+            @Unit(OF_ASSET) Amount amount) implements Event {}
 
-    /** The asset was never issued. */
-    @Label(in = "en", value = "Asset {asset} was never issued.")
-    @Label(in = "nl", value = "Bezit {asset} is nooit uitgegeven.")
+    /** An allowance was set, or revoked if the amount is zero. */
+    @Label(in = "en", value = "{owner} allowed {spender} to take up to {amount} until {expiresAt} (asset {asset}).")
+    @Label(
+            in = "nl",
+            value =
+                    "{owner} stond {spender} toe om tot {expiresAt} hoogstens {amount} af te schrijven (tegoed {asset}).")
+    @Experimental
+    public record Approved(
+            Hash asset,
+            AccountId owner,
+            AccountId spender,
+            @Unit(OF_ASSET) Amount amount,
+            Instant expiresAt) implements Event {}
+
+    /** An account revoked all its allowances. */
+    @Label(in = "en", value = "{owner} revoked all allowances.")
+    @Label(in = "nl", value = "{owner} trok alle machtigingen in.")
+    @Experimental
+    public record AllowancesRevoked(AccountId owner) implements Event {}
+
+    /** An amount was burned; {@code supply} is the new total supply. */
+    @Label(in = "en", value = "{from} burned {amount} (asset {asset}).")
+    @Label(in = "nl", value = "{from} vernietigde {amount} (tegoed {asset}).")
+    @Experimental
+    public record Burned(
+            Hash asset,
+            AccountId from,
+            @Unit(OF_ASSET) Amount amount,
+            @Unit(OF_ASSET) Amount supply) implements Event {}
+
+    /** The asset does not exist. */
+    @Label(in = "en", value = "Asset {asset} does not exist.")
+    @Label(in = "nl", value = "Tegoed {asset} bestaat niet.")
     @Experimental
     public record UnknownAsset(Hash asset) implements Reason {}
 
-    /** An asset's stored metadata. */
-    public record Asset(AccountId issuer, String symbol, Amount supply) {}
+    /** The sender already has an asset with this symbol. */
+    @Label(
+            in = "en",
+            value = "Asset {asset} exists already, and its decimals and cap cannot change. Choose another symbol.")
+    @Label(in = "nl", value = "Tegoed {asset} bestaat al; decimalen en plafond liggen vast. Kies een ander symbool.")
+    @Experimental
+    public record AssetExists(Hash asset) implements Reason {}
+
+    /** The issue would exceed the asset's cap; only {@code available} can still be issued. */
+    @Label(in = "en", value = "The cap allows only {available} more to be issued.")
+    @Label(in = "nl", value = "Binnen het plafond kan nog maar {available} worden uitgegeven.")
+    @Experimental
+    public record CapExceeded(Hash asset, @Unit(OF_ASSET) Amount available) implements Reason {}
+
+    /** An account's balance is too low. */
+    @Label(in = "en", value = "{account} has {available}, but needs {needed}.")
+    @Label(in = "nl", value = "{account} heeft {available}, maar {needed} is nodig.")
+    @Experimental
+    public record InsufficientBalance(
+            Hash asset,
+            AccountId account,
+            @Unit(OF_ASSET) Amount available,
+            @Unit(OF_ASSET) Amount needed) implements Reason {}
+
+    /** An allowance is too small; {@code available} is zero if there is none. */
+    @Label(in = "en", value = "{owner} allows {spender} to take {available}, but {needed} is needed.")
+    @Label(in = "nl", value = "{spender} mag {available} van {owner} afschrijven, maar {needed} is nodig.")
+    @Experimental
+    public record InsufficientAllowance(
+            Hash asset,
+            AccountId owner,
+            AccountId spender,
+            @Unit(OF_ASSET) Amount available,
+            @Unit(OF_ASSET) Amount needed)
+            implements Reason {}
+
+    /** The allowance that is used or granted has expired. */
+    @Label(in = "en", value = "The allowance expired at {expiresAt}.")
+    @Label(in = "nl", value = "De machtiging is verlopen op {expiresAt}.")
+    @Experimental
+    public record AllowanceExpired(Instant expiresAt) implements Reason {}
+
+    /** The allowance is not what {@link Approve} expected. */
+    @Label(in = "en", value = "The allowance has changed; {current} is left.")
+    @Label(in = "nl", value = "De machtiging is veranderd; er is nog {current} over.")
+    @Experimental
+    public record AllowanceChanged(
+            Hash asset, @Unit(OF_ASSET) Amount current) implements Reason {}
+
+    /**
+     * An asset's stored metadata. Any account can use any symbol, so only the id or the issuer identifies an asset.
+     *
+     * @param decimals the number of digits after the decimal point
+     * @param cap the maximum of {@code supply} plus {@code burned}
+     * @param supply the sum of all balances
+     * @param burned the total that was ever burned
+     */
+    public record Asset(
+            AccountId issuer,
+            String symbol,
+            int decimals,
+            @Unit(OF_SYMBOL) Optional<Amount> cap,
+            @Unit(OF_SYMBOL) Amount supply,
+            @Unit(OF_SYMBOL) Amount burned) {
+        /** An asset without decimals or cap, of which nothing was burned. */
+        public Asset(AccountId issuer, String symbol, Amount supply) {
+            this(issuer, symbol, 0, Optional.empty(), supply, Amount.ZERO);
+        }
+
+        /**
+         * Parses a number of whole tokens: with two decimals, {@code 12.50} is 1250 units, and {@code 12} is 1200. The symbol
+         * may follow after a space.
+         *
+         * @throws IllegalArgumentException for other text, another symbol, or too many decimals; it never rounds
+         */
+        public Amount parse(String text) {
+            String suffix = " " + symbol;
+            String number = text.endsWith(suffix) ? text.substring(0, text.length() - suffix.length()) : text;
+            if (!number.matches("[0-9]{1,19}(\\.[0-9]{1,19})?")) {
+                throw new IllegalArgumentException("an amount of " + symbol + " is written as "
+                        + format(Amount.of(1250)) + ", without sign or grouping; this is not: " + text);
+            }
+            BigDecimal tokens = new BigDecimal(number);
+            if (tokens.scale() > decimals) {
+                throw new IllegalArgumentException(symbol + " has " + decimals + " decimals; this has more: " + text);
+            }
+            try {
+                return Amount.of(tokens.movePointRight(decimals).longValueExact());
+            } catch (ArithmeticException e) {
+                throw new IllegalArgumentException(
+                        "an amount is at most " + format(Amount.UNLIMITED) + ", not " + text, e);
+            }
+        }
+
+        /** Formats an amount with all decimals and the symbol, such as {@code 12.50 EUR}; the inverse of {@link #parse}. */
+        public String format(Amount amount) {
+            return BigDecimal.valueOf(amount.units(), decimals).toPlainString() + " " + symbol;
+        }
+
+        private Asset with(Amount newSupply, Amount newBurned) {
+            return new Asset(issuer, symbol, decimals, cap, newSupply, newBurned);
+        }
+    }
+
+    /**
+     * A spender's right to take an owner's tokens.
+     *
+     * @param amount what is left of it; zero if it has ended because the owner or the spender was removed from the network
+     * @param expiresAt the first time at which it cannot be used
+     */
+    @Experimental
+    public record Allowance(
+            Hash asset, AccountId spender, @Unit(OF_ASSET) Amount amount, Instant expiresAt) {}
 
     /** Table key for a balance. */
     public record Holding(Hash asset, AccountId account) {}
 
+    /** Table key for an allowance. Only the owner's current generation counts; {@link RevokeAllowances} starts the next. */
+    record AllowanceKey(AccountId owner, long generation, Hash asset, AccountId spender) {}
+
+    /** An allowance, with the {@linkplain Membership#removals removal count} of each party that was admitted when it was set. */
+    record StoredAllowance(
+            Amount amount, Instant expiresAt, Optional<Long> ownerRemovals, Optional<Long> spenderRemovals) {}
+
     private final StateMap<Holding, Amount> balances = unorderedTable("balances", Holding.class, Amount.class);
     private final StateMap<Hash, Asset> assets = unorderedTable("assets", Hash.class, Asset.class);
+    private final StateMap<AllowanceKey, StoredAllowance> allowances =
+            table("allowances", AllowanceKey.class, StoredAllowance.class);
+    private final StateMap<AccountId, Long> generations = unorderedTable("generations", AccountId.class, Long.class);
 
     /** Creates the contract. Instances are stateless. */
     public TokenContract() {
         super(ID.name(), VERSION);
         labels("en", TokenLabels.ENGLISH);
         labels("nl", TokenLabels.DUTCH);
+        call(CreateAsset.class, this::createAsset);
         call(Issue.class, this::issue);
-        voidCall(Transfer.class, this::transfer);
+        voidCall(
+                Transfer.class,
+                (call, context) -> move(context, call.asset(), context.sender(), call.to(), call.amount()));
+        voidCall(Approve.class, this::approve);
+        voidCall(TransferFrom.class, this::transferFrom);
+        voidCall(RevokeAllowances.class, (call, context) -> {
+            generations.update(context, context.sender(), 0L, generation -> generation + 1);
+            context.emit(new AllowancesRevoked(context.sender()));
+        });
+        voidCall(Burn.class, this::burn);
         query(
                 BalanceOf.class,
                 (query, state) -> balances.get(state, new Holding(query.asset(), query.account()))
                         .orElse(Amount.ZERO));
         query(AssetOf.class, (query, state) -> assets.get(state, query.asset()));
+        query(
+                AllowanceOf.class,
+                (query, state) -> allowance(state, key(state, query.owner(), query.asset(), query.spender())));
+        query(AllowancesOf.class, this::allowancesOf);
     }
 
     /** Returns the balances table, for proofs. Zero balances have no entry. */
@@ -150,32 +468,161 @@ public final class TokenContract extends RecordContract {
                 .toArray());
     }
 
-    private Hash issue(Issue call, CallContext context) {
+    private Hash createAsset(CreateAsset call, CallContext context) throws ContractRevert {
         AccountId issuer = context.sender();
-        Hash asset = assetId(issuer, call.symbol());
-        Amount before = assets.get(context, asset).map(Asset::supply).orElse(Amount.ZERO);
-        Amount supply = before.plus(call.amount());
-        assets.put(context, asset, new Asset(issuer, call.symbol(), supply));
-        balances.update(context, new Holding(asset, call.to()), Amount.ZERO, call.amount()::plus);
-        context.emit(new Issued(asset, call.to(), call.amount(), supply));
-        return asset;
+        Hash id = assetId(issuer, call.symbol());
+        require(assets.get(context, id).isEmpty(), new AssetExists(id));
+        assets.put(
+                context, id, new Asset(issuer, call.symbol(), call.decimals(), call.cap(), Amount.ZERO, Amount.ZERO));
+        context.emit(new AssetCreated(id, issuer, call.symbol(), call.decimals(), call.cap()));
+        return id;
     }
 
-    private void transfer(Transfer call, CallContext context) throws ContractRevert {
-        Holding from = new Holding(call.asset(), context.sender());
-        Amount balance = balances.get(context, from).orElse(Amount.ZERO);
-        if (balance.isZero() && assets.get(context, call.asset()).isEmpty()) {
-            throw new ContractRevert(new UnknownAsset(call.asset()));
-        }
-        // Debit the sender first, so that a self-transfer leaves the balance unchanged.
-        Amount left = balance.minus(call.amount());
-        if (left.isZero()) {
-            balances.remove(context, from);
+    private Hash issue(Issue call, CallContext context) throws ContractRevert {
+        Hash id = assetId(context.sender(), call.symbol());
+        Asset asset = assets.get(context, id).orElseGet(() -> new Asset(context.sender(), call.symbol(), Amount.ZERO));
+        // This also keeps every balance and total within the range of an amount.
+        Amount available =
+                asset.cap().orElse(Amount.UNLIMITED).minus(asset.supply()).minus(asset.burned());
+        require(call.amount().compareTo(available) <= 0, new CapExceeded(id, available));
+        Amount supply = asset.supply().plus(call.amount());
+        assets.put(context, id, asset.with(supply, asset.burned()));
+        balances.update(context, new Holding(id, call.to()), Amount.ZERO, call.amount()::plus);
+        context.emit(new Issued(id, call.to(), call.amount(), supply));
+        return id;
+    }
+
+    private void burn(Burn call, CallContext context) throws ContractRevert {
+        requireTransfersRunning(context, call.asset(), call.amount());
+        debit(context, call.asset(), context.sender(), call.amount());
+        Asset asset = assets.get(context, call.asset()).orElseThrow();
+        Amount supply = asset.supply().minus(call.amount());
+        assets.put(context, call.asset(), asset.with(supply, asset.burned().plus(call.amount())));
+        context.emit(new Burned(call.asset(), context.sender(), call.amount(), supply));
+    }
+
+    private void move(CallContext context, Hash asset, AccountId from, AccountId to, Amount amount)
+            throws ContractRevert {
+        debit(context, asset, from, amount); // first, so that a self-transfer leaves the balance unchanged
+        balances.update(context, new Holding(asset, to), Amount.ZERO, amount::plus);
+        context.emit(new Transferred(asset, from, to, amount));
+    }
+
+    private void debit(CallContext context, Hash asset, AccountId from, Amount amount) throws ContractRevert {
+        Holding holding = new Holding(asset, from);
+        Amount balance = balances.get(context, holding).orElse(Amount.ZERO);
+        if (balance.compareTo(amount) < 0) {
+            requireAsset(context, asset);
+            throw new ContractRevert(new InsufficientBalance(asset, from, balance, amount));
+        } else if (balance.equals(amount)) {
+            balances.remove(context, holding);
         } else {
-            balances.put(context, from, left);
+            balances.put(context, holding, balance.minus(amount));
         }
-        balances.update(context, new Holding(call.asset(), call.to()), Amount.ZERO, call.amount()::plus);
-        context.emit(new Transferred(call.asset(), context.sender(), call.to(), call.amount()));
+    }
+
+    private void requireAsset(StateReader state, Hash asset) throws ContractRevert {
+        require(assets.get(state, asset).isPresent(), new UnknownAsset(asset));
+    }
+
+    /** A pause of {@link Transfer} covers every call that lowers a balance. */
+    private static void requireTransfersRunning(CallContext context, Hash asset, Amount amount) throws ContractRevert {
+        ((SystemContext) context).requireRunning(new Transfer(asset, context.sender(), amount));
+    }
+
+    private void approve(Approve call, CallContext context) throws ContractRevert {
+        AccountId owner = context.sender();
+        requireAsset(context, call.asset());
+        AllowanceKey key = key(context, owner, call.asset(), call.spender());
+        if (call.expected().isPresent()) {
+            Amount current = allowance(context, key).map(Allowance::amount).orElse(Amount.ZERO);
+            require(current.equals(call.expected().get()), new AllowanceChanged(call.asset(), current));
+        }
+        if (call.amount().isZero()) {
+            allowances.remove(context, key);
+        } else {
+            require(context.timestamp().isBefore(call.expiresAt()), new AllowanceExpired(call.expiresAt()));
+            allowances.put(
+                    context,
+                    key,
+                    new StoredAllowance(
+                            call.amount(),
+                            call.expiresAt(),
+                            removals(context, owner),
+                            removals(context, call.spender())));
+        }
+        context.emit(new Approved(call.asset(), owner, call.spender(), call.amount(), call.expiresAt()));
+    }
+
+    private void transferFrom(TransferFrom call, CallContext context) throws ContractRevert {
+        requireTransfersRunning(context, call.asset(), call.amount());
+        AllowanceKey key = key(context, call.from(), call.asset(), context.sender());
+        Optional<StoredAllowance> found = allowances.get(context, key);
+        if (found.isPresent()) {
+            Instant expiresAt = found.get().expiresAt();
+            require(context.timestamp().isBefore(expiresAt), new AllowanceExpired(expiresAt));
+        }
+        Amount available =
+                found.map(stored -> view(context, key, stored).amount()).orElse(Amount.ZERO);
+        if (available.compareTo(call.amount()) < 0) {
+            requireAsset(context, call.asset());
+            throw new ContractRevert(
+                    new InsufficientAllowance(call.asset(), call.from(), context.sender(), available, call.amount()));
+        } else if (available.equals(call.amount())) {
+            allowances.remove(context, key);
+        } else {
+            StoredAllowance before = found.orElseThrow();
+            allowances.put(
+                    context,
+                    key,
+                    new StoredAllowance(
+                            available.minus(call.amount()),
+                            before.expiresAt(),
+                            before.ownerRemovals(),
+                            before.spenderRemovals()));
+        }
+        move(context, call.asset(), call.from(), call.to(), call.amount());
+    }
+
+    private List<Allowance> allowancesOf(AllowancesOf query, StateReader state) {
+        long generation = generation(state, query.owner());
+        var all = allowances.entries(state).under(query.owner(), generation);
+        return query
+                .after()
+                .map(last -> all.after(new AllowanceKey(query.owner(), generation, last.asset(), last.spender())))
+                .orElse(all)
+                .first(PAGE_SIZE)
+                .stream()
+                .map(entry -> view(state, entry.key(), entry.value()))
+                .toList();
+    }
+
+    private AllowanceKey key(StateReader state, AccountId owner, Hash asset, AccountId spender) {
+        return new AllowanceKey(owner, generation(state, owner), asset, spender);
+    }
+
+    private long generation(StateReader state, AccountId owner) {
+        return generations.get(state, owner).orElse(0L);
+    }
+
+    private Optional<Allowance> allowance(StateReader state, AllowanceKey key) {
+        return allowances.get(state, key).map(stored -> view(state, key, stored));
+    }
+
+    private static Allowance view(StateReader state, AllowanceKey key, StoredAllowance stored) {
+        boolean hasEnded = wasRemoved(state, key.owner(), stored.ownerRemovals())
+                || wasRemoved(state, key.spender(), stored.spenderRemovals());
+        return new Allowance(key.asset(), key.spender(), hasEnded ? Amount.ZERO : stored.amount(), stored.expiresAt());
+    }
+
+    /** Empty for an account that is not admitted, such as a contract's, which a gatekeeper could admit and remove at will. */
+    private static Optional<Long> removals(StateReader state, AccountId account) {
+        Membership membership = state.membership(account);
+        return membership.organisation().map(admitted -> membership.removals());
+    }
+
+    private static boolean wasRemoved(StateReader state, AccountId account, Optional<Long> removals) {
+        return removals.isPresent() && state.membership(account).removals() != removals.get();
     }
 
     private static void requireSymbol(String symbol) {

@@ -1,4 +1,4 @@
-/** The built-in token contract: accounts issue assets and transfer amounts up to their balance. */
+/** The built-in token contract: accounts issue, transfer and burn assets, and grant allowances. */
 @NullMarked
 package org.tallystick.contract.token;
 

@@ -8,7 +8,6 @@ import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.CallBatch;
-import org.tallystick.contract.AmountBelowZero;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Query;
@@ -16,6 +15,7 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateValue;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.contract.token.TokenContract.BalanceOf;
+import org.tallystick.contract.token.TokenContract.InsufficientBalance;
 import org.tallystick.contract.token.TokenContract.Issue;
 import org.tallystick.contract.token.TokenContract.Transfer;
 import org.tallystick.model.AccountId;
@@ -39,7 +39,7 @@ class HarnessBatchTest {
                 catchThrowableOfType(ContractRevert.class, () -> harness.call(alice, CallBatch.of(three, three)));
 
         assertThat(revert.call()).hasValue(1);
-        assertThat(revert.reason()).containsInstanceOf(AmountBelowZero.class);
+        assertThat(revert.reason()).containsInstanceOf(InsufficientBalance.class);
         assertThat(harness.query(new BalanceOf(asset, alice))).isEqualTo(Amount.of(5));
     }
 

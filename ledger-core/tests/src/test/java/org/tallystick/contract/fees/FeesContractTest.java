@@ -102,6 +102,27 @@ class FeesContractTest {
     }
 
     @Test
+    void anAllowanceCannotSpendWhatTheSponsorHasReservedForTheFee() throws Exception {
+        harness.call(
+                bob,
+                new TokenContract.Approve(
+                        asset, poor, Amount.UNLIMITED, harness.now().plusSeconds(60)));
+        long before = balance(bob);
+        var takeAll = new TokenContract.TransferFrom(asset, bob, poor, Amount.of(before));
+
+        SignedTransaction transaction = signed(transfer(poor, poor, 1)
+                .call(TokenContract.ID, new TokenContract().codec().encode(takeAll))
+                .resourceLimit(10_000)
+                .fee(new Fee(Amount.of(50_000), 0, Optional.of(bob))));
+
+        Receipt receipt =
+                harness.executeForOutcome(TransactionCodec.sponsor(transaction, List.of(harness.signer(bob))));
+
+        assertThat(receipt.outcome()).hasFieldOrPropertyWithValue("code", "InsufficientBalance");
+        assertThat(balance(bob)).isBetween(before - 50_000, before - 1);
+    }
+
+    @Test
     void aTransactionPaysBasePriceAndTipForItsUnitsAndBytes() throws Exception {
         SignedTransaction transaction =
                 signed(transfer(alice, poor, 5).fee(new Fee(Amount.of(50_000), 2, Optional.empty())));

@@ -6,16 +6,22 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
-import org.tallystick.contract.AmountBelowZero;
-import org.tallystick.contract.AmountTooLarge;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.token.TokenContract.Asset;
+import org.tallystick.contract.token.TokenContract.AssetCreated;
+import org.tallystick.contract.token.TokenContract.AssetExists;
 import org.tallystick.contract.token.TokenContract.AssetOf;
 import org.tallystick.contract.token.TokenContract.BalanceOf;
+import org.tallystick.contract.token.TokenContract.Burn;
+import org.tallystick.contract.token.TokenContract.Burned;
+import org.tallystick.contract.token.TokenContract.CapExceeded;
+import org.tallystick.contract.token.TokenContract.CreateAsset;
+import org.tallystick.contract.token.TokenContract.InsufficientBalance;
 import org.tallystick.contract.token.TokenContract.Issue;
 import org.tallystick.contract.token.TokenContract.Issued;
 import org.tallystick.contract.token.TokenContract.Transfer;
@@ -73,9 +79,9 @@ class TokenContractTest {
         var before = harness.state();
         Amount most = Amount.of(100);
         Amount more = Amount.of(101);
-        assertReverts(new AmountBelowZero(most, more), () -> transfer(alice, bob, 101));
-        assertReverts(new AmountBelowZero(most, more), () -> transfer(alice, alice, 101));
-        assertReverts(new AmountBelowZero(Amount.ZERO, Amount.of(1)), () -> transfer(bob, alice, 1));
+        assertReverts(new InsufficientBalance(euro, alice, most, more), () -> transfer(alice, bob, 101));
+        assertReverts(new InsufficientBalance(euro, alice, most, more), () -> transfer(alice, alice, 101));
+        assertReverts(new InsufficientBalance(euro, bob, Amount.ZERO, Amount.of(1)), () -> transfer(bob, alice, 1));
         Hash unknown = make.hash();
         assertReverts(new UnknownAsset(unknown), () -> harness.call(alice, new Transfer(unknown, alice, Amount.of(1))));
         assertThat(harness.state()).isEqualTo(before);
@@ -84,11 +90,57 @@ class TokenContractTest {
     @Test
     void supplyStopsAtTheLargestNumber() throws Exception {
         issue(alice, Long.MAX_VALUE - 1);
-        assertReverts(new AmountTooLarge(Amount.of(Long.MAX_VALUE - 1), Amount.of(2)), () -> issue(bob, 2));
+        assertReverts(new CapExceeded(euro, Amount.of(1)), () -> issue(bob, 2));
         issue(bob, 1);
         transfer(bob, alice, 1);
         assertThat(balance(alice)).isEqualTo(Long.MAX_VALUE).isEqualTo(supply(euro));
-        assertReverts(new AmountTooLarge(Amount.of(Long.MAX_VALUE), Amount.of(1)), () -> issue(alice, 1));
+        assertReverts(new CapExceeded(euro, Amount.ZERO), () -> issue(alice, 1));
+    }
+
+    @Test
+    void decimalsAndCapNeverChange() throws Exception {
+        Optional<Amount> cap = Optional.of(Amount.of(100));
+        assertThat(harness.call(issuer, new CreateAsset("EUR", 2, cap))).isEqualTo(euro);
+        assertThat(harness.events()).containsExactly(new AssetCreated(euro, issuer, "EUR", 2, cap));
+        issue(alice, 60);
+        assertReverts(new AssetExists(euro), () -> harness.call(issuer, new CreateAsset("EUR", 3, Optional.empty())));
+        assertThat(harness.query(new AssetOf(euro)))
+                .contains(new Asset(issuer, "EUR", 2, cap, Amount.of(60), Amount.ZERO));
+        Hash implicit = harness.call(issuer, new Issue("HOURS", alice, Amount.of(1)));
+        assertReverts(new AssetExists(implicit), () -> harness.call(issuer, new CreateAsset("HOURS", 2, cap)));
+        for (int decimals : new int[] {-1, 10}) {
+            assertThatIllegalArgumentException().isThrownBy(() -> new CreateAsset("EUR", decimals, cap));
+        }
+    }
+
+    @Test
+    void burningLowersTheSupplyButFreesNothingOfTheCap() throws Exception {
+        harness.call(issuer, new CreateAsset("EUR", 2, Optional.of(Amount.of(100))));
+        issue(alice, 90);
+        harness.call(alice, new Burn(euro, Amount.of(40)));
+        assertThat(harness.events()).containsExactly(new Burned(euro, alice, Amount.of(40), Amount.of(50)));
+        assertThat(balance(alice)).isEqualTo(50).isEqualTo(supply(euro));
+        assertReverts(new CapExceeded(euro, Amount.of(10)), () -> issue(bob, 11));
+        assertReverts(
+                new InsufficientBalance(euro, issuer, Amount.ZERO, Amount.of(1)),
+                () -> harness.call(issuer, new Burn(euro, Amount.of(1))));
+        issue(bob, 10);
+    }
+
+    @Test
+    void anAssetParsesAndFormatsWholeTokensAndNeverRounds() {
+        Asset asset = new Asset(issuer, "EUR", 2, Optional.empty(), Amount.ZERO, Amount.ZERO);
+        assertThat(List.of("12.50", "12.5", "12.50 EUR"))
+                .allMatch(text -> asset.parse(text).units() == 1250);
+        assertThat(asset.parse("12")).isEqualTo(Amount.of(1200));
+        assertThat(asset.format(Amount.of(5))).isEqualTo("0.05 EUR");
+        assertThat(asset.parse(asset.format(Amount.UNLIMITED))).isEqualTo(Amount.UNLIMITED);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> asset.parse("12.505"))
+                .withMessage("EUR has 2 decimals; this has more: 12.505");
+        for (String text : List.of("", "1.000", "1,50", "-1", "1e2", ".5", "12.50 USD", "92233720368547758.08")) {
+            assertThatIllegalArgumentException().as(text).isThrownBy(() -> asset.parse(text));
+        }
     }
 
     @Test

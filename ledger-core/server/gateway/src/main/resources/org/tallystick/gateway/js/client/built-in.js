@@ -17,8 +17,8 @@ const SCHEMA_HASHES = new Map([
   ['log', '0a7e6aa3d82e0a995025ba15f4035202cf2d25b63bfef8bddd547b1691812a97'],
   ['members', '0130f0c0ab047853bf10074ccc4f798aad1fdbebcd1be1dcb52b1ca5f5350a26'],
   ['registry', '6cac9b1c1f4cc4fe6be0a10bf4c945a9cc159684222d042957cb7cbc7ebd09ea'],
-  ['staking', '8b23c79221681ac342ac339531ba15e02c369a32c454922295363452918bd1d6'],
-  ['token', '2a514342582c167cf34369cecae3e5048f40fe23bcd2845e2275a91664de71ba'],
+  ['staking', '94e5781dd2ca9d437c50d6a4c8d17d795212e5598045c2a3759f28055cf4807e'],
+  ['token', '9af6b15792357d2537f59ffcab50d156e1042789ddc2e1503519028fe0a4ae01'],
 ]);
 
 /** The hash of each schema's labels in this library version. They are not on-chain, so they cannot be proven. */
@@ -36,7 +36,7 @@ const LABEL_HASHES = new Map([
   ['members', 'd49efd4fe8672b7a0e33531ca5b9bdf8b38cf3fd29c830cb1d9a27e8baaae1ff'],
   ['registry', '02a0bc92d685ce9a4dc0f06de24d7a1b3172486c32d6ca5322f4be7d860d2e27'],
   ['staking', '9784faea24dd96d91f5df9db51f89f33af39550c5947a350201ad6c686d60593'],
-  ['token', 'fb22a291fc02dd55b4918392b6af039321d2d708ddbf296b543f280719a50411'],
+  ['token', '2401bbd8cfa964611052e0151ae548da3f0456fe08bead25ce4cab515d46fef4'],
 ]);
 
 /**
