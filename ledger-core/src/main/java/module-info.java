@@ -164,7 +164,8 @@ module org.tallystick.core {
             org.tallystick.testkit;
     exports org.tallystick.internal.text to
             org.tallystick,
-            org.tallystick.cli;
+            org.tallystick.cli,
+            org.tallystick.testkit;
     exports org.tallystick.internal.trie to
             org.tallystick.testkit;
 

@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.tallystick.internal.text.RevertText;
+import org.tallystick.internal.text.RevertTracer;
 import org.tallystick.internal.text.TextBounds;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -31,7 +32,7 @@ public final class ContractRevert extends Exception {
 
     private ContractRevert(
             String code, String message, Reason reason, Bytes values, ContractId contract, OptionalInt call) {
-        super(message, null, false, false);
+        super(message, null, false, true);
         this.code = code;
         this.reason = reason;
         this.values = values;
@@ -131,17 +132,27 @@ public final class ContractRevert extends Exception {
 
     /** Returns a copy with the index of the call in a batch. The index has no effect on the receipt if any other contract sets it. */
     public ContractRevert inCall(int index) {
-        return new ContractRevert(code, super.getMessage(), reason, values, contract, OptionalInt.of(index));
+        return RevertTracer.replacing(
+                this, new ContractRevert(code, super.getMessage(), reason, values, contract, OptionalInt.of(index)));
     }
 
     /** Returns a copy with the reason converted to the calling contract's classes. */
     ContractRevert withReason(Optional<Reason> copy) {
-        return new ContractRevert(code, super.getMessage(), copy.orElse(null), values, contract, call);
+        return RevertTracer.replacing(
+                this, new ContractRevert(code, super.getMessage(), copy.orElse(null), values, contract, call));
     }
 
     /** Returns a copy with the reason encoded, as it propagates out of a contract. */
     ContractRevert encoded(ContractId from, Bytes encodedValues) {
-        return new ContractRevert(code, super.getMessage(), reason, encodedValues, from, call);
+        return RevertTracer.replacing(
+                this, new ContractRevert(code, super.getMessage(), reason, encodedValues, from, call));
+    }
+
+    /** Records the stack trace only in the test harness and in development mode. */
+    @Override
+    @SuppressWarnings("UnsynchronizedOverridesSynchronized") // the overridden method synchronises
+    public Throwable fillInStackTrace() {
+        return RevertTracer.isActive() ? super.fillInStackTrace() : this;
     }
 
     /** Returns the message as one line that is safe to print. */

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.schema.LabelLines;
 import org.tallystick.internal.schema.ValueCodec;
+import org.tallystick.internal.text.RevertTracer;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -268,7 +269,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
         try {
             return codec().call(call);
         } catch (MalformedException e) {
-            throw ContractRevert.withLocalMessage("malformed-call", e.getMessage());
+            throw RevertTracer.replacing(e, ContractRevert.withLocalMessage("malformed-call", e.getMessage()));
         }
     }
 
@@ -284,7 +285,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
         try {
             query = codec().query(request);
         } catch (MalformedException e) {
-            throw ContractRevert.withLocalMessage("malformed-query", e.getMessage());
+            throw RevertTracer.replacing(e, ContractRevert.withLocalMessage("malformed-query", e.getMessage()));
         }
         return codec().encodeResult(query, answer(query, state));
     }
@@ -317,7 +318,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
             Reason reason = e.isBelowZero()
                     ? new AmountBelowZero(e.first(), e.second())
                     : new AmountTooLarge(e.first(), e.second());
-            throw codec().encode(new ContractRevert(reason));
+            throw codec().encode(RevertTracer.replacing(e, new ContractRevert(reason)));
         }
     }
 }

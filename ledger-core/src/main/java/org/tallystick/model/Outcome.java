@@ -90,8 +90,8 @@ public sealed interface Outcome {
         /**
          * The contract threw an exception. The message is only logged locally, as it may differ between nodes.
          *
-         * <p>Remedy: Fix the contract. The logger {@code org.tallystick.internal.execution} shows the exception at the level
-         * {@code debug}.
+         * <p>Remedy: Fix the contract. A node in development mode logs the exception with its line. On other nodes, set the
+         * logger {@code org.tallystick.internal.execution} to the level {@code debug}.
          */
         EXCEPTION,
         /**

@@ -76,6 +76,7 @@ public final class LedgerBuilder {
     private BiFunction<LedgerClient, AccountClient, AccountClient> accountDecorator = (ledger, account) -> account;
     private final Set<Hash> acceptedCode = new HashSet<>();
     private boolean acceptsDecidedCode;
+    private boolean logsContractStackTraces;
     private Optional<AccountId> governor = Optional.empty();
     private Optional<LedgerHost> host = Optional.empty();
     private Genesis genesis;
@@ -197,6 +198,16 @@ public final class LedgerBuilder {
      */
     public LedgerBuilder acceptDecidedCode() {
         acceptsDecidedCode = true;
+        return this;
+    }
+
+    /**
+     * Logs each revert (INFO) and exception (WARN) of an application's contract with its source lines, as development mode does. The
+     * logger is {@code tallystick.contract.ID}. Receipts do not change. Not for production: every revert then walks the stack.
+     */
+    @Experimental
+    public LedgerBuilder logContractStackTraces() {
+        logsContractStackTraces = true;
         return this;
     }
 
@@ -459,7 +470,13 @@ public final class LedgerBuilder {
                         watermarks,
                         transport,
                         engine,
-                        new CodePolicy(contracts, governor, acceptedCode, acceptsDecidedCode, shared::load),
+                        new CodePolicy(
+                                contracts,
+                                governor,
+                                acceptedCode,
+                                acceptsDecidedCode,
+                                shared::load,
+                                logsContractStackTraces),
                         signatures,
                         syncLimits
                                 .with(checkpoint)

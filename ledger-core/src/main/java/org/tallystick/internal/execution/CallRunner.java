@@ -3,6 +3,7 @@ package org.tallystick.internal.execution;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.contract.Contract;
@@ -47,18 +48,22 @@ final class CallRunner {
             return new Outcome.Failed(Outcome.Cause.UNKNOWN_CONTRACT);
         }
         lastThrown = null;
+        Supplier<String> origin = () -> "transaction " + context.transactionId();
         Outcome outcome;
         try {
             billEnvelope(signed, meter);
-            outcome = invokeOnce(contract.get(), signed.body(), context, meter, knownSteps);
+            outcome = contracts
+                    .log()
+                    .watch(
+                            signed.body().contract(),
+                            origin,
+                            () -> invokeOnce(contract.get(), signed.body(), context, meter, knownSteps));
         } catch (Throwable thrown) { // includes checked exceptions, which not every compiler enforces
             lastThrown = thrown;
             outcome = outcomeOf(thrown, signed.body().contract(), context, meter);
         }
         if (!meter.logEntries().isEmpty()) {
-            contracts
-                    .log()
-                    .write(signed.body().contract(), "transaction " + context.transactionId(), meter.logEntries());
+            contracts.log().write(signed.body().contract(), origin.get(), meter.logEntries());
         }
         return meter.exhausted() ? new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES) : outcome;
     }

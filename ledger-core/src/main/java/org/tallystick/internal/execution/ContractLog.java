@@ -1,6 +1,9 @@
 package org.tallystick.internal.execution;
 
 import java.util.List;
+import java.util.function.Supplier;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.limiter.LogBuffer;
 import org.tallystick.model.ContractId;
 
@@ -17,4 +20,14 @@ public interface ContractLog {
      * @param origin names the transaction, or says that it was a query
      */
     void write(ContractId contract, String origin, List<LogBuffer.Entry> entries);
+
+    /**
+     * Runs a transaction's call or a query. An implementation may log what it throws, and must pass that on unchanged.
+     *
+     * @param origin as for {@link #write}
+     */
+    default <T> T watch(ContractId contract, Supplier<String> origin, ExecutionLimiter.Work<T, ContractRevert> work)
+            throws ContractRevert {
+        return work.run();
+    }
 }

@@ -26,6 +26,7 @@ import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.limiter.CallTimer;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.state.HashedKey;
+import org.tallystick.internal.text.RevertTracer;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
@@ -138,7 +139,7 @@ public record ContractSet(
     public Bytes query(Contract<?> contract, Bytes request, StateReader state) throws ContractRevert {
         ExecutionLimiter limiter = ExecutionLimiter.forQuery();
         try {
-            return limiter.run(() -> contract.query(request, state));
+            return log.watch(contract.id(), () -> "query", () -> limiter.run(() -> contract.query(request, state)));
         } finally {
             if (!limiter.logEntries().isEmpty()) {
                 log.write(contract.id(), "query", limiter.logEntries());
@@ -218,7 +219,8 @@ public record ContractSet(
             decoded = contract.decode(call);
         } catch (ContractRevert rejection) {
             // Decoding details are reported on submission; a receipt contains only the code.
-            throw ContractRevert.withLocalMessage(rejection.code(), "the call cannot be read");
+            throw RevertTracer.replacing(
+                    rejection, ContractRevert.withLocalMessage(rejection.code(), "the call cannot be read"));
         }
         context.requireRunning(decoded);
         if (decoded instanceof Call<?> typed && contract instanceof RecordContract records) {

@@ -4,6 +4,7 @@ import java.util.List;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.internal.limiter.LogBuffer;
+import org.tallystick.internal.text.RevertTracer;
 
 /**
  * Meters the resource units (gas) of one execution. The prices are part of the protocol: a read costs 10 plus one per 32 bytes;
@@ -17,7 +18,7 @@ public final class ResourceMeter {
         private static final long serialVersionUID = 1L;
 
         Exhausted() {
-            super("resource limit reached", null, false, false);
+            super("resource limit reached", null, false, RevertTracer.isActive());
         }
     }
 

@@ -22,19 +22,31 @@ import org.tallystick.model.NodeId;
  * @param accepted hashes of code to which the operator consents
  * @param acceptsAll whether the operator consents to all code that governance approves
  * @param loader validates and loads code; the simulator shares loaded code between nodes
+ * @param logsStackTraces whether reverts and exceptions of contracts are logged with their source lines
  */
 public record CodePolicy(
         List<Contract<?>> hostCopies,
         Optional<AccountId> governor,
         Set<Hash> accepted,
         boolean acceptsAll,
-        Function<ContractCode, Contract<?>> loader) {
+        Function<ContractCode, Contract<?>> loader,
+        boolean logsStackTraces) {
     /** Accepts only genesis code and code approved by the node's own governor. */
     public static final CodePolicy DEFAULT = new CodePolicy(List.of(), Optional.empty(), Set.of(), false);
 
     public CodePolicy {
         hostCopies = List.copyOf(hostCopies);
         accepted = Set.copyOf(accepted);
+    }
+
+    /** Creates a policy that logs no stack traces. */
+    public CodePolicy(
+            List<Contract<?>> hostCopies,
+            Optional<AccountId> governor,
+            Set<Hash> accepted,
+            boolean acceptsAll,
+            Function<ContractCode, Contract<?>> loader) {
+        this(hostCopies, governor, accepted, acceptsAll, loader, false);
     }
 
     /** Creates a policy that uses one class loader per version per node. */

@@ -66,7 +66,10 @@ final class NodeCode {
         Genesis genesis = config.genesis();
         LoadedVersions loaded =
                 new LoadedVersions(genesis, consent.with(store), config.code().loader());
-        ContractLog log = new AsyncContractLog(runtime.callbacks("contract-log"), runtime::nanoTime);
+        ContractLog log = new AsyncContractLog(
+                runtime.callbacks("contract-log"),
+                runtime::nanoTime,
+                config.code().logsStackTraces());
         ContractResolver contracts = new ContractResolver(genesis, config.contracts(), loaded, config.verifier(), log);
         boolean hasRegistry = genesis.lists(RegistryContract.ID);
         Optional<MissingVersion> missing = contracts.missingAfter(head);

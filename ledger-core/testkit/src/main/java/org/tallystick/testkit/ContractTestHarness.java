@@ -57,6 +57,7 @@ import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
+import org.tallystick.model.Transaction;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.decoder.SchemaDecoder;
 
@@ -65,6 +66,8 @@ import org.tallystick.schema.decoder.SchemaDecoder;
  * files, under the execution limiter, and with the ledger's own execution rules and limits. Values are passed as bytes, so a
  * test uses its own record classes. Each call is one transaction in its own block, one second after the previous block. Not
  * thread-safe.
+ *
+ * <p>The stack trace of a revert or failure starts with the lines of contract code, followed by those of the test.
  *
  * <p>A call that terminates under the limiter is executed again with the test's own instances, and must give the same result.
  * This lets coverage tools see the author's classes. Under a debugger the second execution is skipped, so a breakpoint is hit
@@ -94,7 +97,7 @@ public final class ContractTestHarness {
     private final HarnessMembers members;
     private final HarnessCustody custody;
     private final HarnessAuthority authority;
-    private Optional<Receipt> lastReceipt = Optional.empty();
+    private Optional<HarnessRun> lastRun = Optional.empty();
 
     /**
      * Creates a harness with four validators, one governor, and the built-in contracts {@code access}, {@code accounts},
@@ -283,25 +286,41 @@ public final class ContractTestHarness {
      * @throws IllegalStateException if it fails on the ledger, is rejected, or exceeds an execution limit. The message gives
      *     the reason, and the cause is the contract's exception
      */
-    @SuppressWarnings("unchecked") // a batch is a call whose R is Results
     public <R> R call(AccountId sender, Call<R> call) throws ContractRevert {
+        return call(sender, call, Optional.empty());
+    }
+
+    /**
+     * Like {@link #call(AccountId, Call)}, with an idempotency key. A repeat of a successful call returns the first result without
+     * running. Another call with a used key reverts with {@link Outcome#IDEMPOTENCY_KEY_REUSED}.
+     *
+     * @throws IllegalArgumentException unless the key has 1 to 128 printable ASCII characters
+     */
+    public <R> R call(AccountId sender, Call<R> call, String idempotencyKey) throws ContractRevert {
+        return call(sender, call, Optional.of(Transaction.requireIdempotencyKey(idempotencyKey)));
+    }
+
+    @SuppressWarnings("unchecked") // a batch is a call whose R is Results
+    private <R> R call(AccountId sender, Call<R> call, Optional<String> idempotencyKey) throws ContractRevert {
         if (call instanceof CallBatch batch) {
-            return (R) callBatch(sender, batch.calls());
+            return (R) callBatch(sender, batch.calls(), idempotencyKey);
         }
         ContractCodec codec = contracts.codecOf(call.getClass());
         deposit(sender, call);
-        Bytes response = call(sender, codec.id(), codec.encode(call));
+        Bytes response = call(sender, codec.id(), codec.encode(call), idempotencyKey);
         return decoded(() -> codec.decodeResult(call, response));
     }
 
-    private BatchContract.Results callBatch(AccountId sender, List<? extends Call<?>> all) throws ContractRevert {
+    private BatchContract.Results callBatch(
+            AccountId sender, List<? extends Call<?>> all, Optional<String> idempotencyKey) throws ContractRevert {
         for (Call<?> call : all) {
             deposit(sender, call);
         }
         Bytes responses = call(
                 sender,
                 BatchContract.ID,
-                BatchContract.Batch.of(all, contracts::codecOf).encode());
+                BatchContract.Batch.of(all, contracts::codecOf).encode(),
+                idempotencyKey);
         return decoded(() -> new BatchContract.Results(all, contracts::codecOf, responses));
     }
 
@@ -335,7 +354,7 @@ public final class ContractTestHarness {
 
     /** Executes an encoded call to the first contract; see {@link #call(AccountId, Call)}. */
     public Bytes call(AccountId sender, Bytes call) throws ContractRevert {
-        return call(sender, contracts.first(), call);
+        return call(sender, contracts.first(), call, Optional.empty());
     }
 
     /**
@@ -362,7 +381,11 @@ public final class ContractTestHarness {
         ApprovalsContract.StepResult result = call(members.keeper(), approve(office, calls));
         if (result.failure().isPresent()) {
             ApprovalsContract.StepFailure failure = result.failure().get();
-            throw typed(failure.reverted(), failure.code()).inCall(failure.call());
+            throw HarnessTraces.located(
+                    typed(failure.reverted(), failure.code()).inCall(failure.call()),
+                    lastRun.flatMap(HarnessRun::lastRevert)
+                            .filter(last -> last instanceof ContractRevert revert
+                                    && revert.code().equals(failure.code())));
         }
         return decoded(() -> new BatchContract.Results(List.of(calls), contracts::codecOf, result.answers()));
     }
@@ -375,19 +398,19 @@ public final class ContractTestHarness {
         return authority.approve(office, List.of(calls));
     }
 
-    private Bytes call(AccountId sender, ContractId contract, Bytes call) throws ContractRevert {
+    private Bytes call(AccountId sender, ContractId contract, Bytes call, Optional<String> idempotencyKey)
+            throws ContractRevert {
         chain.requireReadable(contract, call);
-        HarnessRun run = run(chain.sign(sender, contract, call));
+        HarnessRun run = run(chain.sign(sender, contract, call, idempotencyKey));
         Outcome outcome = run.receipt().outcome();
         if (outcome instanceof Outcome.Reverted reverted) {
-            throw typed(reverted, run.thrown().map(Throwable::getMessage).orElse(reverted.code()));
+            String message = run.thrown().map(Throwable::getMessage).orElse(reverted.code());
+            throw HarnessTraces.located(typed(reverted, message), run.thrown());
         } else if (outcome instanceof Outcome.Failed failed) {
             String why = run.thrown().map(thrown -> ", " + thrown).orElse("");
-            throw new IllegalStateException(
-                    "the call fails on the ledger: " + failed.cause() + why,
-                    run.thrown().orElse(null));
+            throw HarnessTraces.failure("the call fails on the ledger: " + failed.cause() + why, run.thrown());
         }
-        return ((Outcome.Succeeded) outcome).result();
+        return outcome.returnValue().orElseThrow();
     }
 
     /**
@@ -401,7 +424,7 @@ public final class ContractTestHarness {
 
     private HarnessRun run(SignedTransaction transaction) {
         HarnessRun run = chain.execute(transaction);
-        lastReceipt = Optional.of(run.receipt());
+        lastRun = Optional.of(run);
         return run;
     }
 
@@ -434,7 +457,8 @@ public final class ContractTestHarness {
         try {
             return chain.query(contract, request, reader);
         } catch (ContractRevert e) {
-            throw typed(new Outcome.Reverted(e.contract().orElse(contract), e.code(), e.values()), e.getMessage());
+            Outcome.Reverted reverted = new Outcome.Reverted(e.contract().orElse(contract), e.code(), e.values());
+            throw HarnessTraces.located(typed(reverted, e.getMessage()), Optional.of(e));
         }
     }
 
@@ -496,7 +520,8 @@ public final class ContractTestHarness {
 
     /** The receipt of the last call that was executed. */
     public Receipt receipt() {
-        return lastReceipt.orElseThrow(() -> new IllegalStateException("nothing was executed yet"));
+        return lastRun.map(HarnessRun::receipt)
+                .orElseThrow(() -> new IllegalStateException("nothing was executed yet"));
     }
 
     /** Reads the newest changes of a key, like {@link #history(HistoryQuery)}. */

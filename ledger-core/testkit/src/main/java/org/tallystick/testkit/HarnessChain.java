@@ -20,6 +20,7 @@ import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.BuiltInContracts;
+import org.tallystick.internal.execution.ContractFrames;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.ContractStateReader;
 import org.tallystick.internal.execution.Execution;
@@ -34,6 +35,7 @@ import org.tallystick.internal.merkle.MerkleFrontier;
 import org.tallystick.internal.policy.LedgerPolicies;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
+import org.tallystick.internal.text.RevertTracer;
 import org.tallystick.internal.trie.BucketTrie;
 import org.tallystick.internal.trie.StateTree;
 import org.tallystick.model.AccountId;
@@ -147,12 +149,13 @@ final class HarnessChain {
     }
 
     /** Signs an account's next transaction, adding a fee if required. */
-    SignedTransaction sign(AccountId sender, ContractId contract, Bytes call) {
+    SignedTransaction sign(AccountId sender, ContractId contract, Bytes call, Optional<String> idempotencyKey) {
         Transaction.Builder body = Transaction.builder(chainId, sender)
                 .laneAndSequence(0, AccountValidator.nextSequence(state::get, sender, 0))
                 .validUntil(now().plus(VALIDITY))
                 .call(contract, call)
                 .resourceLimit(config.parameters().maxResourceLimit());
+        idempotencyKey.ifPresent(body::idempotencyKey);
         new FeeQuoter(contracts.running(), parent(), this::stored, now().toEpochMilli())
                 .quote(sender, sender, contract, call)
                 .ifPresent(quote -> body.resourceLimit(quote.resourceLimit())
@@ -177,8 +180,7 @@ final class HarnessChain {
         }
         HarnessRun run = run(contracts.running(), encoded, OptionalLong.empty());
         run.violation().ifPresent(violation -> {
-            throw new IllegalStateException(
-                    "the ledger leaves the call out: " + violation, run.thrown().orElse(null));
+            throw HarnessTraces.failure("the ledger leaves the call out: " + violation, run.thrown());
         });
         // The test's own classes have no execution limiter, so they run only calls that terminated under it.
         if (!run.wasAborted()) {
@@ -208,13 +210,15 @@ final class HarnessChain {
     private HarnessRun run(ContractSet executing, EncodedTransaction transaction, OptionalLong knownSteps) {
         Execution execution = new Execution(executing, LedgerPolicies::charging, parent(), now().toEpochMilli());
         // Twins may include loaded code, which runs only under a limiter.
+        RevertTracer tracer = new RevertTracer();
         var violation = knownSteps.isEmpty()
-                ? execution.add(transaction)
+                ? tracer.run(() -> execution.add(transaction))
                 : ExecutionLimiter.forQuery().run(() -> execution.add(transaction, knownSteps));
         return new HarnessRun(
                 violation,
                 execution.finish(),
                 execution.lastThrown(),
+                tracer.lastPropagated(),
                 execution.usage().steps());
     }
 
@@ -247,8 +251,12 @@ final class HarnessChain {
 
     /** Reverts like the contract if the call cannot be decoded; a node would reject such a call on submission. */
     void requireReadable(ContractId contract, Bytes call) throws ContractRevert {
-        withExecutionLimit(
-                () -> contracts.running().find(contract).orElseThrow().decode(call));
+        try {
+            withExecutionLimit(
+                    () -> contracts.running().find(contract).orElseThrow().decode(call));
+        } catch (ContractRevert e) {
+            throw HarnessTraces.located(e, Optional.of(e));
+        }
     }
 
     Bytes query(ContractId contract, Bytes request, Optional<AccountId> account) throws ContractRevert {
@@ -265,11 +273,20 @@ final class HarnessChain {
             if (twins.isPresent() && !contracts.areTwinsExact()) {
                 queryForCoverage(twins.get(), contract, request, account);
             } else if (twins.isPresent()) {
-                query(twins.get(), contract, request, account); // reverts too
-                throw new AssertionError("the query reverts only at one of two executions", revert);
+                requireRevert(twins.get(), contract, request, account, revert);
             }
             throw revert;
         }
+    }
+
+    private void requireRevert(
+            ContractSet twins, ContractId contract, Bytes request, Optional<AccountId> account, ContractRevert first) {
+        try {
+            query(twins, contract, request, account);
+        } catch (ContractRevert expected) {
+            return;
+        }
+        throw new AssertionError("the query reverts only at one of two executions", first);
     }
 
     private void queryForCoverage(ContractSet twins, ContractId contract, Bytes request, Optional<AccountId> account) {
@@ -288,15 +305,17 @@ final class HarnessChain {
 
     private static <T> T withExecutionLimit(ExecutionLimiter.Work<T, ContractRevert> work) throws ContractRevert {
         try {
-            return ExecutionLimiter.forQuery().run(work);
+            return new RevertTracer().run(() -> ExecutionLimiter.forQuery().run(work));
         } catch (ExecutionLimitError stop) {
-            throw new IllegalStateException(
-                    "on the ledger this fails with out-of-resources: " + stop.getMessage(), stop);
+            throw HarnessTraces.failure(
+                    "on the ledger this fails with out-of-resources: " + stop.getMessage(), Optional.of(stop));
         } catch (ResourceMeter.Exhausted e) {
-            throw new IllegalStateException(
+            throw HarnessTraces.failure(
                     "on the ledger this fails with out-of-resources: a query may use " + ContractStateReader.QUERY_LIMIT
                             + " resource units; narrow the query",
-                    e);
+                    Optional.of(e));
+        } catch (RuntimeException e) {
+            throw ContractFrames.of(e).isEmpty() ? e : HarnessTraces.located(e, Optional.of(e));
         }
     }
 

@@ -252,7 +252,8 @@ final class HarnessContracts {
             running = ContractSet.of(
                     active.values().stream().<Contract<?>>map(Version::running).toList(), new MockVerifier());
             if (twins().isEmpty()) { // which would log in plain Java
-                running = running.loggingTo(new AsyncContractLog(Runnable::run, System::nanoTime));
+                running = running.loggingTo(
+                        new AsyncContractLog(Runnable::run, System::nanoTime, /* logsStackTraces= */ false));
             }
         }
         return running;

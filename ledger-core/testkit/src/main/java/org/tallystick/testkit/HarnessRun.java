@@ -20,9 +20,15 @@ import org.tallystick.model.Receipt;
  * @param violation why the ledger would leave the transaction out of a block, if it would
  * @param executed the receipt and the changes of the state
  * @param thrown why the call did not succeed, with the stack trace of the contract
+ * @param lastRevert the revert that last left a handler, even if the call has succeeded
  * @param steps the steps that were billed
  */
-record HarnessRun(Optional<Violation> violation, BlockState.Executed executed, Optional<Throwable> thrown, long steps) {
+record HarnessRun(
+        Optional<Violation> violation,
+        BlockState.Executed executed,
+        Optional<Throwable> thrown,
+        Optional<Exception> lastRevert,
+        long steps) {
     /** The receipt; present only if there was no violation. */
     Receipt receipt() {
         return executed.receipts().receipts().get(0);

@@ -1,6 +1,7 @@
 package org.tallystick.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -12,6 +13,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.api.CallBatch;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.Contract;
@@ -24,6 +26,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
+import org.tallystick.model.Outcome;
 
 /** Code that fails on a ledger also fails in the test harness. */
 class ContractTestHarnessTest {
@@ -181,6 +184,22 @@ class ContractTestHarnessTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new ContractTestHarness(new Timed()))
                 .withMessageContainingAll("ContractTestHarnessTest.java:", "nanoTime");
+    }
+
+    @Test
+    void aCallWithAnIdempotencyKeyRunsOnce() throws ContractRevert {
+        ContractTestHarness hashed = new ContractTestHarness(new Hashed());
+        hashed.call(SENDER, new Hashed.First(), "order-1");
+        Hash first = hashed.receipt().transactionId();
+
+        assertThat(hashed.call(SENDER, new Hashed.First(), "order-1")).isEqualTo(3);
+        assertThat(hashed.receipt().outcome())
+                .isInstanceOfSatisfying(
+                        Outcome.Repeated.class,
+                        repeat -> assertThat(repeat.firstTransactionId()).isEqualTo(first));
+        assertThatExceptionOfType(ContractRevert.class)
+                .isThrownBy(() -> hashed.call(SENDER, CallBatch.of(new Hashed.First()), "order-1"))
+                .satisfies(revert -> assertThat(revert.code()).isEqualTo(Outcome.IDEMPOTENCY_KEY_REUSED));
     }
 
     @Test

@@ -311,6 +311,8 @@ final class DevnetDirectory implements AutoCloseable {
                         "all",
                         Setting.GATEWAY_WORK_MILLIS,
                         "1000",
+                        Setting.DEVELOPMENT,
+                        "true",
                         Setting.ACCEPT_DECIDED_CODE,
                         "true"));
     }

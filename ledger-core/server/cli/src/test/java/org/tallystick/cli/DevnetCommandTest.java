@@ -223,6 +223,13 @@ class DevnetCommandTest extends Terminal {
         return DevnetDirectory.lock(Optional.of(directory.resolve("net")));
     }
 
+    @Test
+    void theNodesRunInDevelopmentMode() throws IOException {
+        createNetwork();
+
+        assertThat(setting("node2", "development")).isEqualTo("true");
+    }
+
     private void createNetwork() throws IOException {
         try (DevnetDirectory net = lock()) {
             net.create(2, new BftEngine(), List.of(), List.of());

@@ -561,6 +561,9 @@ public final class NodeSettings implements AutoCloseable {
         if (flag(Setting.ACCEPT_DECIDED_CODE)) {
             node.acceptDecidedCode();
         }
+        if (host.orElse(this).flag(Setting.DEVELOPMENT)) {
+            node.logContractStackTraces();
+        }
         each(Setting.RECOVERIES, text -> node.acceptRecovery(Hash.fromHex(text)));
         if (!text(Setting.CHECKPOINT).isEmpty()) {
             node.checkpoint(checkpoint());

@@ -45,7 +45,7 @@ public record Setting(String key, String preset, String meaning, Set<Trait> trai
     public static final Setting DEVELOPMENT = builtIn(
             "development",
             "false",
-            "Whether to create keys and a single-node network if they are missing",
+            "Whether to create keys and a single-node network if they are missing, and to log the stack traces of contracts",
             Trait.HOST_LEVEL,
             Trait.NOT_INHERITED);
     /** A name. */

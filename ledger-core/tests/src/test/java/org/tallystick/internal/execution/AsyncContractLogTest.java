@@ -1,6 +1,7 @@
 package org.tallystick.internal.execution;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Proxy;
@@ -11,6 +12,8 @@ import java.util.List;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.limiter.LogBuffer;
 import org.tallystick.model.ContractId;
 
@@ -18,9 +21,10 @@ import org.tallystick.model.ContractId;
 class AsyncContractLogTest {
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private final List<String> lines = new ArrayList<>();
+    private final List<Throwable> traces = new ArrayList<>();
     private long now;
     private boolean isBroken;
-    private final ContractLog log = new AsyncContractLog(tasks::add, () -> now, this::logger);
+    private final ContractLog log = new AsyncContractLog(tasks::add, () -> now, true, this::logger);
 
     private Logger logger(String name) {
         return (Logger) Proxy.newProxyInstance(
@@ -30,7 +34,11 @@ class AsyncContractLogTest {
                     } else if (method.getName().startsWith("is")) {
                         return !method.getName().equals("isDebugEnabled");
                     }
-                    lines.add(method.getName() + " " + name + " " + arguments[1]);
+                    Object[] values = (Object[]) arguments[1];
+                    lines.add(method.getName() + " " + name + " " + values[0]);
+                    if (values.length > 1) {
+                        traces.add((Throwable) values[1]);
+                    }
                     return null;
                 });
     }
@@ -47,6 +55,39 @@ class AsyncContractLogTest {
         tasks.remove().run();
 
         assertThat(lines).containsExactly("warn tallystick.contract.shop (query) sold\\u000aERROR forged");
+    }
+
+    @Test
+    void anExceptionIsLoggedAsAnEscapedAndBoundedCopy() {
+        String hostile = "\nERROR forged".repeat(1_000);
+        StackTraceElement frame = new StackTraceElement("contract-shop-v1", null, null, hostile, hostile, hostile, 7);
+        RuntimeException thrown = new IllegalStateException(hostile);
+        thrown.setStackTrace(Collections.nCopies(1_000, frame).toArray(StackTraceElement[]::new));
+
+        watch(() -> {
+            throw thrown;
+        });
+        tasks.remove().run();
+
+        assertThat(lines).containsExactly("warn tallystick.contract.shop (query) failed");
+        assertThat(traces.get(0).getMessage()).doesNotContain("\n").hasSizeLessThan(500);
+        assertThat(traces.get(0).getStackTrace())
+                .hasSize(ContractFrames.MAX_FRAMES)
+                .allSatisfy(
+                        copy -> assertThat(copy.toString()).doesNotContain("\n").hasSizeLessThan(1_000));
+    }
+
+    @Test
+    void aRevertWithoutALineOfContractCodeIsNotLogged() {
+        watch(() -> {
+            throw new ContractRevert("from a built-in contract");
+        });
+
+        assertThat(tasks).isEmpty();
+    }
+
+    private void watch(ExecutionLimiter.Work<Void, ContractRevert> work) {
+        assertThatException().isThrownBy(() -> log.watch(new ContractId("shop"), () -> "query", work));
     }
 
     @Test
