@@ -154,7 +154,8 @@ class DevnetIT extends Terminal {
 
     @Test
     void anEngineWithoutGovernorsHasTheJarInItsGenesis() throws Exception {
-        Jars.build(directory.resolve("app.jar"), Jars.counter(1));
+        String check = "if (add.times() == 0) throw new ContractRevert(\"ZERO\", \"add something\"); ";
+        Jars.build(directory.resolve("app.jar"), Jars.counter(1).replace("total.set", check + "total.set"));
         launch("-d", "n et", "--engine", "poa", "--nodes", "1", "--jar", "app.jar");
         awaitOutput("has the contracts of app.jar already");
 
@@ -162,6 +163,11 @@ class DevnetIT extends Terminal {
         assertThat(shell("./tallystick devnet add")).contains("node2 is running");
         shell("./tallystick -d node1 call counter Add times=3");
         until("n et", "node2", "query counter Total", "3");
+        assertThat(typeIn("n et/node1", "call", "counter", "Add", "times=0")).contains("add something");
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(directory.resolve("n et/node1/node.log"))
+                        .content()
+                        .containsPattern("reverted with ZERO\\s+.*add something\\s+at Counter.*\\(Counter.java:9\\)"));
         Jars.build(directory.resolve("app.jar"), Jars.counter(2));
         awaitOutput("cannot change its contracts");
 
