@@ -83,7 +83,6 @@ import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.MorePets;
 import org.tallystick.fixtures.Pets;
 import org.tallystick.fixtures.Town;
-import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.internal.remote.PositionToken;
 import org.tallystick.model.Amount;
@@ -112,8 +111,7 @@ abstract class LedgerClientContract {
 
     @BeforeAll
     void openLedger(@TempDir Path directory) {
-        HttpGateway gateway =
-                HttpGateway.listen("127.0.0.1", 0).limits(new GatewayLimits(1_000, 100_000, Duration.ofSeconds(30)));
+        HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0).limits(RemoteFixture.GENEROUS);
         InMemoryAttachments attachments = new InMemoryAttachments();
         node = Town.node(
                         directory,
@@ -503,7 +501,7 @@ abstract class LedgerClientContract {
 
     @Test
     void thePositionOfAQuietWatchOutlivesTheBlockOfItsLastEvent(@TempDir Path directory) throws InterruptedException {
-        HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0);
+        HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0).limits(RemoteFixture.GENEROUS);
         try (Ledger own = Town.node(directory, genesis -> genesis.contract(KeyValueContract.ID, 1))
                 .retention(Retention.ofBlocks(Retention.MIN_BLOCKS))
                 .service(gateway)
@@ -516,12 +514,14 @@ abstract class LedgerClientContract {
                 EventSubscription watch = store.subscribe("quiet", ChainCursor.START, changes::add);
                 writer.put("quiet", "1").join();
                 ChainCursor afterLastEvent = changes.take().at().next();
-                for (int i = 0; i < 300; i++) {
-                    writer.put("busy", "value " + i).join();
+                for (int round = 0; round < 3; round++) { // so that pruning cannot overtake the watch
+                    for (int i = 0; i < 100; i++) {
+                        writer.put("busy", "value " + i).join();
+                    }
+                    ChainCursor head = ChainCursor.after(own.head());
+                    await().atMost(Duration.ofMinutes(1))
+                            .until(() -> !watch.position().isBefore(head));
                 }
-                ChainCursor head = ChainCursor.after(own.head());
-                await().atMost(Duration.ofMinutes(1))
-                        .until(() -> !watch.position().isBefore(head));
                 watch.close();
                 own.operations().prune().join();
                 writer.put("quiet", "2").join();

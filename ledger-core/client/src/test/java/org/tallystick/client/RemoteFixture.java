@@ -23,6 +23,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.Town;
+import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.Receipt;
@@ -31,11 +32,14 @@ import org.tallystick.model.Receipt;
 @Tag("slow")
 @Timeout(180)
 abstract class RemoteFixture {
+    /** Gateways charge elapsed time, so a busy machine would reach the default rate limit. */
+    static final GatewayLimits GENEROUS = new GatewayLimits(1_000, 100_000, Duration.ofSeconds(30));
+
     @TempDir
     Path directory;
 
-    final HttpGateway first = HttpGateway.listen("127.0.0.1", 0);
-    final HttpGateway second = HttpGateway.listen("127.0.0.1", 0);
+    final HttpGateway first = HttpGateway.listen("127.0.0.1", 0).limits(GENEROUS);
+    final HttpGateway second = HttpGateway.listen("127.0.0.1", 0).limits(GENEROUS);
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
     Ledger node;
 

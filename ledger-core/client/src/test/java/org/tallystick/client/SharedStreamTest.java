@@ -44,14 +44,14 @@ class SharedStreamTest extends RemoteFixture {
     /** A subscription, and the keys of the changes that it has received. */
     private record Watch(EventSubscription subscription, List<String> keys) {}
 
+    /** The node prunes only on request: on a busy machine, a subscription can fall behind by any number of blocks. */
     @BeforeEach
     void openNode() throws IOException {
         first.publicScope("");
         second.publicScope("");
         open(Town.node(
                         directory,
-                        genesis -> genesis.contract(KeyValueContract.ID, 1).contract(LogContract.ID, 1))
-                .retention(Retention.ofBlocks(Retention.MIN_BLOCKS)));
+                        genesis -> genesis.contract(KeyValueContract.ID, 1).contract(LogContract.ID, 1)));
         prices = node.keyValueStore("prices").as(node.account(MUNICIPALITY));
         prices.put("start", "0").join();
         proxy = proxy(first);
@@ -76,8 +76,14 @@ class SharedStreamTest extends RemoteFixture {
 
     private void awaitHead(List<Watch> watches) {
         ChainCursor head = head();
-        await(() -> watches.stream()
-                .noneMatch(watch -> watch.subscription().position().isBefore(head)));
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(90))
+                .failFast(() -> watches.forEach(watch -> watch.subscription().ended().getNow(null)))
+                .untilAsserted(() -> assertThat(watches)
+                        .map(watch -> watch.subscription().position())
+                        .filteredOn(position -> position.isBefore(head))
+                        .as("positions before %s", head)
+                        .isEmpty());
     }
 
     private static List<String> keys(String prefix, int from, int to) {
@@ -219,11 +225,10 @@ class SharedStreamTest extends RemoteFixture {
 
         putAll(prices, keys("big", 0, 3_000), KILOBYTE);
         awaitHead(List.of(all));
-        long requests = proxy.paths.size();
         all.subscription().close();
-        await(() -> proxy.paths.size() > requests);
+        Watch later = watch(client, "quiet", head()); // its stream is opened without the closed subscription
         prices.put("quiet1", "1").join();
-        awaitHead(List.of(quiet));
+        awaitHead(List.of(quiet, later));
         long before = proxy.bytesPassed.get();
         putAll(prices, keys("big", 3_000, 3_500), KILOBYTE);
         prices.put("quiet2", "2").join();
@@ -271,7 +276,7 @@ class SharedStreamTest extends RemoteFixture {
     void aBadPositionOrListenerEndsOnlyItsOwnSubscription() {
         ChainCursor pruned = head();
         keys("old", 0, 300).forEach(key -> prices.put(key, "1").join());
-        node.operations().prune().join();
+        node.operations().prune(Retention.ofBlocks(Retention.MIN_BLOCKS)).join();
         ChainCursor start = head();
         keys("k", 0, 5).forEach(key -> prices.put(key, "1").join());
         RemoteLedger client = connect(first.uri(), second.uri());

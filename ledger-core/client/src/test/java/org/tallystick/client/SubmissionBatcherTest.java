@@ -31,7 +31,6 @@ import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.Town;
-import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.internal.remote.SharedRequestCodec;
 import org.tallystick.internal.remote.WireCodec;
 import org.tallystick.internal.runtime.SystemRuntime;
@@ -54,8 +53,6 @@ class SubmissionBatcherTest extends RemoteFixture {
 
     @BeforeEach
     void openBatcher() throws IOException {
-        // A busy machine would otherwise reach the rate limit, which also causes resending.
-        first.limits(new GatewayLimits(1_000, 1_000, Duration.ofSeconds(10)));
         openPublic();
         proxy = proxy(first);
         SystemRuntime runtime = keep(new SystemRuntime("batcher", (thread, failure) -> {}));

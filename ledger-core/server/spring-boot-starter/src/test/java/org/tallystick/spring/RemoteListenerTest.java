@@ -165,15 +165,17 @@ class RemoteListenerTest {
                     both.run(first -> awaitNotes(database, -1L, 1L));
                     long lastEvent = ledger.head().height();
                     quiet.run(running -> {
-                        while (ledger.chain().firstRetained() <= lastEvent + 1) {
-                            ledger.log("other")
-                                    .as(node.getBean(AccountClient.class))
-                                    .append("no event of the bell")
-                                    .join();
-                        }
                         String mark = "select scanned_height from listener_positions where listener = 'clerk'";
-                        awaitThat(() -> sql.queryForObject(mark, Long.class)
-                                > ledger.head().height() - 100);
+                        while (ledger.chain().firstRetained() <= lastEvent + 1) {
+                            for (int i = 0; i < 100; i++) { // too few for pruning to overtake a slow listener
+                                ledger.log("other")
+                                        .as(node.getBean(AccountClient.class))
+                                        .append("no event of the bell")
+                                        .join();
+                            }
+                            awaitThat(() -> sql.queryForObject(mark, Long.class)
+                                    > ledger.head().height() - 100);
+                        }
                     });
                     ring(node, 2);
 
