@@ -13,9 +13,11 @@ import org.tallystick.support.internal.Throwables;
 
 /**
  * A subscription to a log. It reads all entries from the state, which is never pruned; events only announce that there are more.
- * At most one page is being read or delivered at a time, and no thread waits for a read.
+ * If their blocks are pruned or skipped by a snapshot, it follows the events from the latest block instead. At most one page is
+ * being read or delivered at a time, and no thread waits for a read.
  */
 final class LogSubscription implements Subscription {
+    private final LedgerClient ledger;
     private final AppendOnlyLog log;
     private final Consumer<LogEntry> listener;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -27,7 +29,8 @@ final class LogSubscription implements Subscription {
     private volatile long announcedSize; // written under this
     private boolean isReading = true; // guarded by this
 
-    private LogSubscription(AppendOnlyLog log, long from, Consumer<LogEntry> listener) {
+    private LogSubscription(LedgerClient ledger, AppendOnlyLog log, long from, Consumer<LogEntry> listener) {
+        this.ledger = ledger;
         this.log = log;
         this.next = from;
         this.listener = listener;
@@ -37,15 +40,16 @@ final class LogSubscription implements Subscription {
         if (from < 0) {
             throw new IllegalArgumentException("an index is at least 0, not " + from);
         }
-        LogSubscription subscription = new LogSubscription(log, from, listener);
+        LogSubscription subscription = new LogSubscription(ledger, log, from, listener);
         ledger.latestBlock()
-                .thenAccept(block -> subscription.follow(ledger, block))
+                .thenAccept(subscription::follow)
+                .thenRun(() -> subscription.runAsListener(subscription::readPage))
                 .exceptionally(subscription::fail);
         return subscription;
     }
 
-    /** The first read includes the block, and events announce what follows it. */
-    private void follow(LedgerClient ledger, BlockRef block) {
+    /** Has events announce what follows a block. The caller must then read the state, which includes the block. */
+    private void follow(BlockRef block) {
         Subscription events = ledger.subscribe(
                 Appended.class,
                 ChainCursor.after(block.height(), block.hash()),
@@ -53,14 +57,37 @@ final class LogSubscription implements Subscription {
         if (events instanceof ListenerExecutor own) {
             executor = own;
         }
-        events.ended().exceptionally(this::fail);
+        events.ended().exceptionally(failure -> onEventsFailed(block, failure)).exceptionally(this::fail);
         closed.thenRun(events::close).exceptionally(this::fail);
-        executor.runAsListener(this::readPage);
+    }
+
+    /** Continues after pruned blocks. Each attempt needs a later block, which bounds the retries. */
+    private Void onEventsFailed(BlockRef start, Throwable failure) {
+        if (isStopped || !(Throwables.unwrap(failure) instanceof BlocksPrunedException pruned)) {
+            return fail(failure);
+        }
+        ledger.latestBlock()
+                .thenCompose(latest -> {
+                    if (latest.height() <= start.height()) {
+                        throw pruned;
+                    }
+                    follow(latest);
+                    return log.size();
+                })
+                .thenAccept(this::onSize)
+                .exceptionally(this::abort);
+        return null;
     }
 
     private void onAppended(FinalEvent<Appended> appended) {
         Appended event = appended.event();
-        if (event.log().equals(log.name()) && announce(event.index() + event.count())) {
+        if (event.log().equals(log.name())) {
+            onSize(event.index() + event.count());
+        }
+    }
+
+    private void onSize(long size) {
+        if (announce(size)) {
             readPage();
         }
     }
@@ -80,9 +107,21 @@ final class LogSubscription implements Subscription {
         if (!isStopped) {
             boolean isAnnounced = next < announcedSize;
             log.read(next, StoreRecords.MAX_PAGE_SIZE)
-                    .thenAccept(page -> executor.runAsListener(() -> onPage(page, isAnnounced)))
+                    .thenAccept(page -> runAsListener(() -> onPage(page, isAnnounced)))
                     .exceptionally(this::abort);
         }
+    }
+
+    /** Fails by itself, since the subscription to events whose thread it borrows may have ended already. */
+    private void runAsListener(Runnable task) {
+        executor.runAsListener(() -> {
+            try {
+                task.run();
+            } catch (Throwable e) { // a listener in another language can throw a checked exception
+                fail(e);
+                throw e;
+            }
+        });
     }
 
     private void onPage(LogContract.Page page, boolean isAnnounced) {

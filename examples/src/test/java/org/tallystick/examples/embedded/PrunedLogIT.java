@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,6 +98,36 @@ class PrunedLogIT {
                 assertThat(appendOnce.apply(node)).isZero();
                 assertThat(node.log("sales").size().join()).isOne();
             }
+        }
+    }
+
+    @Test
+    void aSubscriptionContinuesAfterItsNodeHasCaughtUpBySnapshot(@TempDir Path directory) {
+        Retention shortest = Retention.ofBlocks(Retention.MIN_BLOCKS);
+        try (LocalCluster cluster =
+                LocalCluster.in(directory).validators(1).observers(1).create()) {
+            AppendOnlyLog log =
+                    cluster.start(0, builder -> builder.retention(shortest)).log("audit");
+            cluster.awaitRunning(0);
+            List<String> texts =
+                    IntStream.range(0, 600).mapToObj(PrunedLogIT::text).toList();
+            texts.forEach(text -> log.append(text).join());
+            cluster.stopAll();
+            Ledger observer = cluster.start(1, builder -> builder.retention(shortest));
+            List<String> seen = new CopyOnWriteArrayList<>();
+            Subscription subscription = observer.log("audit").subscribe(0, entry -> seen.add(entry.text()));
+
+            Ledger validator = cluster.start(0, builder -> builder.retention(shortest));
+
+            ConditionFactory unlessEnded = await().atMost(TIMEOUT).failFast(() -> {
+                subscription.ended().getNow(null);
+            });
+            unlessEnded.until(() -> seen.equals(texts));
+            assertThat(observer.chain().block(1).join()).isEmpty();
+            cluster.awaitRunning(0);
+            validator.log("audit").append("later").join();
+            unlessEnded.until(() -> seen.size() > texts.size());
+            assertThat(seen.subList(texts.size(), seen.size())).containsExactly("later");
         }
     }
 

@@ -28,6 +28,7 @@ import org.tallystick.api.HistoryMismatchException;
 import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.LedgerClient;
 import org.tallystick.api.Retention;
+import org.tallystick.api.Subscription;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.LogContract;
 import org.tallystick.fixtures.Town;
@@ -50,8 +51,7 @@ class SharedStreamTest extends RemoteFixture {
         first.publicScope("");
         second.publicScope("");
         open(Town.node(
-                        directory,
-                        genesis -> genesis.contract(KeyValueContract.ID, 1).contract(LogContract.ID, 1)));
+                directory, genesis -> genesis.contract(KeyValueContract.ID, 1).contract(LogContract.ID, 1)));
         prices = node.keyValueStore("prices").as(node.account(MUNICIPALITY));
         prices.put("start", "0").join();
         proxy = proxy(first);
@@ -78,7 +78,8 @@ class SharedStreamTest extends RemoteFixture {
         ChainCursor head = head();
         Awaitility.await()
                 .atMost(Duration.ofSeconds(90))
-                .failFast(() -> watches.forEach(watch -> watch.subscription().ended().getNow(null)))
+                .failFast(() ->
+                        watches.forEach(watch -> watch.subscription().ended().getNow(null)))
                 .untilAsserted(() -> assertThat(watches)
                         .map(watch -> watch.subscription().position())
                         .filteredOn(position -> position.isBefore(head))
@@ -301,6 +302,31 @@ class SharedStreamTest extends RemoteFixture {
         assertThat(good.keys()).isEqualTo(keys("k", 0, 6));
         assertThat(List.of(tooOld, divergedAtStart, divergedLater, ahead))
                 .allMatch(watch -> watch.keys().isEmpty());
+    }
+
+    @Test
+    void aLogSubscriptionContinuesAfterPruningHasOvertakenItsStream() {
+        AppendOnlyLog log = node.log("audit").as(node.account(MUNICIPALITY));
+        CompletableFuture<Void> pruned = new CompletableFuture<>();
+        proxy.on("receipts", request -> {
+            pruned.get();
+            request.pass();
+        });
+        List<String> texts = keys("entry", 0, 301);
+        List<String> received = new CopyOnWriteArrayList<>();
+        log.append(texts.get(0)).join();
+        Subscription subscription = connect(proxy.uri()).log("audit").subscribe(0, entry -> received.add(entry.text()));
+        await(() -> !received.isEmpty());
+
+        texts.subList(1, 300).forEach(text -> log.append(text).join());
+        node.operations().prune(Retention.ofBlocks(Retention.MIN_BLOCKS)).join();
+        pruned.complete(null);
+        await(() -> received.size() == 300 || subscription.ended().isDone());
+        log.append(texts.get(300)).join();
+        await(() -> received.size() == 301 || subscription.ended().isDone());
+
+        assertThat(subscription.ended()).isNotDone();
+        assertThat(received).isEqualTo(texts);
     }
 
     @ParameterizedTest

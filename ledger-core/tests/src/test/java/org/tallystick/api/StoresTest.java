@@ -167,7 +167,7 @@ class StoresTest {
     @Test
     void aSubscriptionEndsWithItsListenersExceptionOrWithTheLedger() {
         log.append("old").join();
-        RuntimeException failure = new IllegalStateException("the listener is broken");
+        RuntimeException failure = new BlocksPrunedException(1, 2); // not to be mistaken for the subscription's own
         CompletableFuture<LogEntry> received = new CompletableFuture<>();
         Subscription working = log.subscribe(0, received::complete);
 
