@@ -1,5 +1,6 @@
 package org.tallystick.api;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -11,6 +12,7 @@ import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.attachments.AttachmentRecords.UnknownClass;
 import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
@@ -31,18 +33,18 @@ public final class RevertedException extends LedgerException {
     private final String code;
     private final transient Reason reason;
     private final transient UnaryOperator<String> text; // by language
-    private final transient OptionalInt call;
+    private final transient Outcome.Reverted reverted; // null if unknown, and for a failure
     private final transient Receipt receipt; // null for a query
 
     /** Creates the exception with the contract's revert code and a message. */
     public RevertedException(String code, String message) {
-        this(code, null, plainText(code, message), OptionalInt.empty(), null);
+        this(code, null, plainText(code, message), null, null);
     }
 
     private RevertedException(
-            String code, Reason reason, UnaryOperator<String> text, OptionalInt call, Receipt receipt) {
-        super((call.isPresent() ? "call " + (call.getAsInt() + 1) + ": " : "") + text.apply("en"));
-        this.call = call;
+            String code, Reason reason, UnaryOperator<String> text, Outcome.Reverted reverted, Receipt receipt) {
+        super((reverted == null ? "" : reverted.location()) + text.apply("en"));
+        this.reverted = reverted;
         this.code = code;
         this.reason = reason;
         this.text = text;
@@ -69,7 +71,7 @@ public final class RevertedException extends LedgerException {
                 .orElse(null);
         SchemaDecoder decoder = codecs.schemas().get(reverted.contract().name());
         return new RevertedException(
-                reverted.code(), reason, language -> describe(reverted, decoder, language), reverted.call(), receipt);
+                reverted.code(), reason, language -> describe(reverted, decoder, language), reverted, receipt);
     }
 
     /**
@@ -99,7 +101,7 @@ public final class RevertedException extends LedgerException {
     static RevertedException of(Receipt receipt) {
         if (receipt.outcome() instanceof Outcome.Reverted reverted) {
             return new RevertedException(
-                    reverted.code(), null, language -> describe(reverted), reverted.call(), receipt);
+                    reverted.code(), null, language -> describe(reverted), reverted, receipt);
         }
         Outcome.Cause cause = ((Outcome.Failed) receipt.outcome()).cause();
         String explanation = switch (cause) {
@@ -111,12 +113,12 @@ public final class RevertedException extends LedgerException {
             case UNKNOWN_CONTRACT -> "it does not exist on this ledger";
         };
         return new RevertedException(
-                cause.name(), null, plainText(cause.name(), explanation), OptionalInt.empty(), receipt);
+                cause.name(), null, plainText(cause.name(), explanation), null, receipt);
     }
 
     /** Creates the exception for a rejected query, without the contract's schema. */
     static RevertedException of(QueryResult.Reverted reverted) {
-        return new RevertedException(reverted.code(), null, language -> reverted.message(), OptionalInt.empty(), null);
+        return new RevertedException(reverted.code(), null, language -> reverted.message(), null, null);
     }
 
     private static UnaryOperator<String> plainText(String code, String message) {
@@ -166,7 +168,17 @@ public final class RevertedException extends LedgerException {
 
     /** Returns the zero-based index of the reverted call in a batch. The message counts from 1. */
     public OptionalInt call() {
-        return call == null ? OptionalInt.empty() : call;
+        return reverted == null ? OptionalInt.empty() : reverted.call();
+    }
+
+    /** Returns the contract that reverted; empty if the call failed instead, or the contract is not known. */
+    public Optional<ContractId> contract() {
+        return Optional.ofNullable(reverted).map(Outcome.Reverted::contract);
+    }
+
+    /** Returns the contracts whose calls were in progress, outermost first; see {@link Outcome.Reverted#path}. */
+    public List<ContractId> path() {
+        return reverted == null ? List.of() : reverted.path();
     }
 
     /** Returns the revert reason, if this application has its record class. */

@@ -324,7 +324,7 @@ public final class BridgeContract extends RecordContract {
     /**
      * An event that a contract has consumed. It is identified by its position, never by its proof, which is not unique.
      *
-     * @param acceptor the account of the contract; see {@link org.tallystick.codec.AccountCodec#idOf(ContractId)}
+     * @param acceptor the account of the contract; see {@link ContractId#account}
      * @param index of the event in the transaction's receipt
      */
     public record Acceptance(AccountId acceptor, Hash chainId, Hash transaction, int index) {}

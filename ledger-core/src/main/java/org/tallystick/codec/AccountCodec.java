@@ -7,15 +7,12 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Bytes;
-import org.tallystick.model.ContractId;
 import org.tallystick.model.PublicKey;
 
 /** Canonical encoding of an account's keys and delegates, and derivation of account ids. */
 public final class AccountCodec {
     private static final int VERSION = 1;
     private static final Bytes ID_TAG = Bytes.utf8("tallystick/acct ");
-
-    private static final Bytes CONTRACT_TAG = Bytes.utf8("tallystick/contr");
 
     private AccountCodec() {}
 
@@ -26,15 +23,6 @@ public final class AccountCodec {
     public static AccountId idOf(PublicKey firstKey) {
         return new AccountId(Sha256.hash(
                 new CanonicalWriter(64).raw(ID_TAG).publicKey(firstKey).toArray()));
-    }
-
-    /**
-     * Derives the keyless account id that a contract uses for its own calls: SHA-256 of the ASCII string
-     * {@code "tallystick/contr"} and the length-prefixed contract name.
-     */
-    public static AccountId idOf(ContractId contract) {
-        return new AccountId(Sha256.hash(
-                new CanonicalWriter(96).raw(CONTRACT_TAG).text(contract.name()).toArray()));
     }
 
     public static Bytes encode(AccountRecord account) {

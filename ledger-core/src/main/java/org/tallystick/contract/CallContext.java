@@ -9,6 +9,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.model.Outcome;
 import org.tallystick.model.PublicKey;
 
 /**
@@ -25,14 +26,37 @@ public interface CallContext extends StateReader {
     /** Number of recent blocks available to {@link #blockHash}. */
     int MAX_LOOK_BACK = 256;
 
-    /** Returns the sender, authenticated by its signatures or by those of the order being executed. */
+    /** Maximum number of contracts in a chain of {@linkplain #call calls}, including the first. */
+    int MAX_CALL_DEPTH = Outcome.MAX_PATH - 1;
+
+    /**
+     * Returns the sender, authenticated by its signatures or by those of the order being executed. In a call from another
+     * contract it is that contract's account, never the user.
+     */
     AccountId sender();
+
+    /** Returns this contract's {@linkplain org.tallystick.model.ContractId#account account}. */
+    AccountId self();
+
+    /**
+     * Calls another contract, with {@link #self} as the sender, and returns its result. The callee is {@code token}, {@code log},
+     * {@code kv}, or the active application contract that has a call with this fully qualified class name. It inherits no role or
+     * approval, and shares the transaction's limits on resources and events. The call fails if there is not exactly one such
+     * contract, or if its call is incompatible with the caller's copy.
+     *
+     * <p>If the callee reverts or fails, so does the caller, even if it catches the exception. Nothing of the transaction remains.
+     *
+     * @return null for a call without a result
+     * @throws ContractRevert if the callee reverts or is paused, if its call is in progress already, or if the chain would exceed
+     *     {@link #MAX_CALL_DEPTH}
+     */
+    <R> R call(Call<R> call) throws ContractRevert;
 
     /**
      * Returns the organisation that admitted the sender. Costs up to three reads.
      *
-     * @return empty on an open network, which has no organisations, and for the two keyless senders: the governors' shared
-     *     account and the keeper that runs due calls. Present for every other sender that an application contract can see.
+     * @return empty on an open network, which has no organisations, and for keyless senders: the governors' shared account,
+     *     the keeper that runs due calls, and a contract whose account has not been admitted. Present for every other sender.
      */
     default Optional<String> organisation() {
         return membership(sender()).organisation();

@@ -1,6 +1,7 @@
 package org.tallystick.contract;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -11,6 +12,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.SafeText;
+import org.tallystick.support.Experimental;
 
 /**
  * Thrown by a contract to revert a call or reject a query; a regular outcome, not an error. The receipt records the contract,
@@ -29,15 +31,21 @@ public final class ContractRevert extends Exception {
     private final transient Bytes values;
     private final transient ContractId contract;
     private final transient OptionalInt call;
+    private final transient List<ContractId> path;
+
+    private ContractRevert(String code, String message, Reason reason, Bytes values) {
+        this(code, message, reason, values, null, OptionalInt.empty(), List.of());
+    }
 
     private ContractRevert(
-            String code, String message, Reason reason, Bytes values, ContractId contract, OptionalInt call) {
+            String code, String message, Reason reason, Bytes values, ContractId contract, OptionalInt call, List<ContractId> path) {
         super(message, null, false, true);
         this.code = code;
         this.reason = reason;
         this.values = values;
         this.contract = contract;
         this.call = call;
+        this.path = path;
     }
 
     /**
@@ -46,7 +54,7 @@ public final class ContractRevert extends Exception {
      * @throws IllegalArgumentException if the reason is not a record
      */
     public ContractRevert(Reason reason) {
-        this(nameOf(reason), reason.toString(), reason, Bytes.EMPTY, null, OptionalInt.empty());
+        this(nameOf(reason), reason.toString(), reason, Bytes.EMPTY);
     }
 
     /** Reverts the call with a message and the code {@code REVERTED}; see {@link #ContractRevert(String, String)}. */
@@ -72,9 +80,7 @@ public final class ContractRevert extends Exception {
                 code,
                 new String(message, 1, message.length - 1, StandardCharsets.UTF_8), // after the marker
                 null,
-                Bytes.wrap(message),
-                null,
-                OptionalInt.empty());
+                Bytes.wrap(message));
     }
 
     /**
@@ -82,7 +88,7 @@ public final class ContractRevert extends Exception {
      * versions that nodes run, and is not available to contract code.
      */
     public static ContractRevert withLocalMessage(String code, String message) {
-        return new ContractRevert(code, message, null, Bytes.EMPTY, null, OptionalInt.empty());
+        return new ContractRevert(code, message, null, Bytes.EMPTY);
     }
 
     private static String checked(String code) {
@@ -115,7 +121,7 @@ public final class ContractRevert extends Exception {
         return values;
     }
 
-    /** Returns the contract that reverted, if it differs from the called contract. */
+    /** Returns the contract that reverted; empty until the revert has left it. */
     public Optional<ContractId> contract() {
         return Optional.ofNullable(contract);
     }
@@ -132,20 +138,30 @@ public final class ContractRevert extends Exception {
 
     /** Returns a copy with the index of the call in a batch. The index has no effect on the receipt if any other contract sets it. */
     public ContractRevert inCall(int index) {
-        return RevertTracer.replacing(
-                this, new ContractRevert(code, super.getMessage(), reason, values, contract, OptionalInt.of(index)));
+        return RevertTracer.replacing(this, new ContractRevert(code, super.getMessage(), reason, values, contract, OptionalInt.of(index), path));
+    }
+
+    /** Returns the contracts whose calls were in progress, outermost first; see {@link Outcome.Reverted#path}. */
+    public List<ContractId> path() {
+        return path;
+    }
+
+    /** Returns this revert with a path, unless it already has one. */
+    @Experimental
+    public ContractRevert through(List<ContractId> contracts) {
+        return path.isEmpty()
+                ? RevertTracer.replacing(this, new ContractRevert(code, super.getMessage(), reason, values, contract, call, List.copyOf(contracts)))
+                : this;
     }
 
     /** Returns a copy with the reason converted to the calling contract's classes. */
     ContractRevert withReason(Optional<Reason> copy) {
-        return RevertTracer.replacing(
-                this, new ContractRevert(code, super.getMessage(), copy.orElse(null), values, contract, call));
+        return RevertTracer.replacing(this, new ContractRevert(code, super.getMessage(), copy.orElse(null), values, contract, call, path));
     }
 
     /** Returns a copy with the reason encoded, as it propagates out of a contract. */
     ContractRevert encoded(ContractId from, Bytes encodedValues) {
-        return RevertTracer.replacing(
-                this, new ContractRevert(code, super.getMessage(), reason, encodedValues, from, call));
+        return RevertTracer.replacing(this, new ContractRevert(code, super.getMessage(), reason, encodedValues, from, call, path));
     }
 
     /** Records the stack trace only in the test harness and in development mode. */
@@ -153,6 +169,13 @@ public final class ContractRevert extends Exception {
     @SuppressWarnings("UnsynchronizedOverridesSynchronized") // the overridden method synchronises
     public Throwable fillInStackTrace() {
         return RevertTracer.isActive() ? super.fillInStackTrace() : this;
+    }
+
+    /** Includes the path, if a contract was calling another. */
+    @Override
+    @SuppressWarnings("OverrideThrowableToString") // the message is exactly that of the contract
+    public String toString() {
+        return path.isEmpty() ? super.toString() : super.toString() + " " + path;
     }
 
     /** Returns the message as one line that is safe to print. */

@@ -10,7 +10,7 @@ import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 
 /**
- * Adapter for a contract's copy of another contract's query, event or reason class. Each contract has its own class loader, so
+ * Adapter for a contract's copy of another contract's call, query, event or reason class. Each contract has its own class loader, so
  * values are exchanged as bytes. The copy may be older or newer than the original, and is used only if their encodings are
  * compatible. Thread-safe.
  */
@@ -34,8 +34,8 @@ final class CopiedRecord {
     private CopiedRecord(Class<?> copy) {
         RecordClasses classes = new RecordClasses();
         this.type = classes.record(copy);
-        this.resultType =
-                Query.class.isAssignableFrom(copy) ? classes.argument(copy, Query.class) : FieldType.Basic.NOTHING;
+        Class<?> kind = Query.class.isAssignableFrom(copy) ? Query.class : Call.class;
+        this.resultType = kind.isAssignableFrom(copy) ? classes.argument(copy, kind) : FieldType.Basic.NOTHING;
         this.fields = (ValueCodec<Object>) ValueCodec.of(type, classes, type.name());
         this.withName = (ValueCodec<Object>) ValueCodec.of(new FieldType.Variant(List.of(type)), classes, type.name());
         this.resultCodec = (ValueCodec<Object>) ValueCodec.of(resultType, classes, type.name() + "'s result");
@@ -56,46 +56,60 @@ final class CopiedRecord {
      *
      * @throws IllegalArgumentException if the copy is incompatible, or a value is unknown to one side
      */
-    @SuppressWarnings({"unchecked", "ReferenceEquality"})
+    @SuppressWarnings("unchecked")
     static <R> R runQuery(RecordContract callee, Query<R> query, StateReader state) throws ContractRevert {
-        CopiedRecord copy = CACHE.get(query.getClass());
-        Operation original = original(callee, copy.type.name());
+        return (R) run(callee, callee.codec().schema().queries(), "query", query, encoded -> {
+            Query<?> own = callee.codec().query(encoded);
+            return callee.codec().encodeResult(own, callee.answer(own, state));
+        });
+    }
+
+    /** Calls a contract with one of its call classes, or a copy; throws like {@link #runQuery}. */
+    @SuppressWarnings("unchecked")
+    static <R> R runCall(RecordContract callee, Call<R> call, RecordContract.Dispatcher dispatcher)
+            throws ContractRevert {
+        return (R) run(callee, callee.codec().schema().calls(), "call", call, dispatcher::dispatch);
+    }
+
+    private interface Exchange {
+        Bytes respondTo(Bytes request) throws ContractRevert, MalformedException;
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private static Object run(
+            RecordContract callee, List<Operation> operations, String kind, Object request, Exchange exchange)
+            throws ContractRevert {
+        CopiedRecord copy = CACHE.get(request.getClass());
+        Operation original = operations.stream()
+                .filter(operation -> operation.type().name().equals(copy.type.name()))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "contract " + callee.id() + " has no " + kind + " " + copy.type.name()));
         if (original != copy.lastCompatible) {
             if (!areCompatible(copy.type, original.type()) || !areCompatible(copy.resultType, original.answer())) {
                 throw new IllegalArgumentException(
-                        "the query " + copy.type.name() + " or its result has a different type in version "
+                        "the " + kind + " " + copy.type.name() + " or its result has a different type in version "
                                 + callee.version() + " of " + callee.id() + "; compile against that version");
             }
             copy.lastCompatible = original;
         }
         try {
-            Query<?> own = callee.codec().query(copy.withName.encode(query));
-            Bytes encodedResult = callee.codec().encodeResult(own, callee.answer(own, state));
-            return (R) copy.resultCodec.decode(encodedResult);
+            return copy.resultCodec.decode(exchange.respondTo(copy.withName.encode(request)));
         } catch (MalformedException e) {
             throw new IllegalArgumentException(
                     "version " + callee.version() + " of " + callee.id() + " and its caller have incompatible values: "
                             + e.getMessage(),
                     e);
         } catch (ContractRevert revert) {
-            throw revert.withReason(revert.reason().flatMap(reason -> copyOf(reason, revert.values(), query)));
+            throw revert.withReason(revert.reason().flatMap(reason -> copyOf(reason, revert.values(), request)));
         }
     }
 
-    private static Operation original(RecordContract callee, String name) {
-        for (Operation operation : callee.codec().schema().queries()) {
-            if (operation.type().name().equals(name)) {
-                return operation;
-            }
-        }
-        throw new IllegalArgumentException("contract " + callee.id() + " has no query " + name);
-    }
-
-    /** Converts a reason to the querying contract's classes; empty if that contract has no compatible copy. */
-    private static Optional<Reason> copyOf(Reason reason, Bytes values, Query<?> calleeQuery) {
+    /** Converts a reason to the calling contract's classes; empty if that contract has no compatible copy. */
+    private static Optional<Reason> copyOf(Reason reason, Bytes values, Object request) {
         try {
             Class<?> copy = Class.forName(
-                    reason.getClass().getName(), false, calleeQuery.getClass().getClassLoader());
+                    reason.getClass().getName(), false, request.getClass().getClassLoader());
             if (copy == reason.getClass()) {
                 return Optional.of(reason);
             }

@@ -23,7 +23,8 @@ public interface StateReader {
      * qualified class name. The call fails if there is not exactly one, or if its query is incompatible with the caller's copy.
      * The query sees the same {@link #reader}, so its access control applies.
      *
-     * @throws ContractRevert if the query reverts; the receipt names the contract that reverted
+     * @throws ContractRevert if the query reverts; the receipt names the contract that reverted. A query of an application
+     *     contract whose call is in progress reverts that whole call, unless the contract queries itself
      */
     default <R> R query(Query<R> query) throws ContractRevert {
         throw new IllegalStateException("other contracts cannot be queried here");

@@ -1,5 +1,8 @@
 package org.tallystick.model;
 
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import org.tallystick.internal.text.TextBounds;
 
 /**
@@ -9,6 +12,7 @@ import org.tallystick.internal.text.TextBounds;
  */
 public record ContractId(String name) implements Comparable<ContractId> {
     private static final int MAX = 64;
+    private static final String ACCOUNT_TAG = "tallystick/contr";
 
     /** Validates the name. */
     public ContractId {
@@ -30,6 +34,21 @@ public record ContractId(String name) implements Comparable<ContractId> {
 
     private static boolean isLetter(char c) {
         return c >= 'a' && c <= 'z';
+    }
+
+    /**
+     * Returns the contract's account: the sender of the calls that it makes, and the holder of its tokens. The account never has
+     * keys, and is the same for all versions. Its id is the SHA-256 of the ASCII string {@code tallystick/contr} and the name,
+     * prefixed by its length in two bytes.
+     */
+    public AccountId account() {
+        String message = ACCOUNT_TAG + '\0' + (char) name.length() + name;
+        try {
+            return new AccountId(
+                    Hash.of(MessageDigest.getInstance("SHA-256").digest(message.getBytes(StandardCharsets.US_ASCII))));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
     }
 
     @Override

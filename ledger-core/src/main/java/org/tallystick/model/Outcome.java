@@ -1,8 +1,10 @@
 package org.tallystick.model;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
 import org.tallystick.internal.text.RevertText;
 import org.tallystick.internal.text.TextBounds;
 
@@ -41,19 +43,27 @@ public sealed interface Outcome {
     /**
      * A contract reverted the call with a reason; the state is unchanged.
      *
-     * @param contract the one that reverted: the one that was called, or one that it queried
+     * @param contract the one that reverted: the one that was called, or one that it called or queried
      * @param code stable and machine-readable, 1 to {@link #MAX_CODE} printable characters of ASCII
      * @param values encoded as the contract's schema says for the reason with this code, or else a {@link #message}; at most
      *     {@link #MAX_VALUES} bytes
      * @param call in a batch, the index of the call that reverted, from 0 to 255; else empty
+     * @param path if a contract was calling another, the contracts whose calls were in progress, outermost first: 2 to
+     *     {@link #MAX_PATH}; else empty. The last is {@code contract}, unless that one was queried, as {@code access} is for a pause
      */
-    record Reverted(ContractId contract, String code, Bytes values, OptionalInt call) implements Outcome {
-        /** Creates a revert for a transaction that is not a batch. */
+    record Reverted(ContractId contract, String code, Bytes values, OptionalInt call, List<ContractId> path)
+            implements Outcome {
+        /** Creates a revert for a transaction that is not a batch, and in which no contract was calling another. */
         public Reverted(ContractId contract, String code, Bytes values) {
-            this(contract, code, values, OptionalInt.empty());
+            this(contract, code, values, OptionalInt.empty(), List.of());
         }
 
         public Reverted {
+            path = List.copyOf(path);
+            if (path.size() == 1 || path.size() > MAX_PATH) {
+                throw new IllegalArgumentException(
+                        "a revert's path is empty, or has 2 to " + MAX_PATH + " contracts, not " + path.size());
+            }
             if (call.orElse(0) < 0 || call.orElse(0) > 255) {
                 throw new IllegalArgumentException("the call index must be from 0 to 255, not " + call.getAsInt());
             }
@@ -70,6 +80,14 @@ public sealed interface Outcome {
          */
         public Optional<String> message() {
             return RevertText.decode(code, values.toArray());
+        }
+
+        /** Returns the prefix for a message, such as {@code "call 2: shop > token: "}; empty without a batch or a path. */
+        public String location() {
+            return (call.isPresent() ? "call " + (call.getAsInt() + 1) + ": " : "")
+                    + (path.isEmpty()
+                            ? ""
+                            : path.stream().map(ContractId::name).collect(Collectors.joining(" > ", "", ": ")));
         }
     }
 
@@ -127,4 +145,7 @@ public sealed interface Outcome {
 
     /** The maximum size of a revert's values, in bytes. */
     int MAX_VALUES = 512;
+
+    /** The maximum length of a revert's path: the longest chain of calls, and the call that would exceed it. */
+    int MAX_PATH = 9;
 }

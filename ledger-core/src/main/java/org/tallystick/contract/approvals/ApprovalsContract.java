@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.AllowedWhilePaused;
@@ -224,15 +225,16 @@ public final class ApprovalsContract extends RecordContract {
     /** A step's outcome: the encoded result of each call, or a failure and no results. */
     public record StepResult(List<Bytes> answers, Optional<StepFailure> failure) {}
 
-    /** A step's failure: the zero-based index of the reverted call, and the reason as encoded in receipts. */
+    /** A step's failure: the zero-based index of the reverted call, and the reason and path as in receipts. */
     public record StepFailure(
             int call,
             @MaxBytes(64) String contract,
             @MaxBytes(Outcome.MAX_CODE) String code,
-            @MaxBytes(Outcome.MAX_VALUES) Bytes values) {
+            @MaxBytes(Outcome.MAX_VALUES) Bytes values,
+            @MaxItems(Outcome.MAX_PATH) List<@MaxBytes(64) String> path) {
         /** For {@link ContractCodec#reason}. */
         public Outcome.Reverted reverted() {
-            return new Outcome.Reverted(new ContractId(contract), code, values);
+            return new Outcome.Reverted(new ContractId(contract), code, values, OptionalInt.empty(), path.stream().map(ContractId::new).toList());
         }
     }
 

@@ -106,7 +106,7 @@ record StepRules(OrderRepository book, DeviceRules devices, StateMap<StepOfOrder
             }
             ContractId contract = revert.contract().orElse(ApprovalsContract.ID);
             StepFailure failure =
-                    new StepFailure(revert.call().orElseThrow(), contract.name(), revert.code(), revert.values());
+                    new StepFailure(revert.call().orElseThrow(), contract.name(), revert.code(), revert.values(), revert.path().stream().map(ContractId::name).toList());
             return new StepResult(List.of(), Optional.of(failure));
         }
     }

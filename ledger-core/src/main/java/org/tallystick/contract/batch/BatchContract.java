@@ -6,7 +6,6 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.AllowedWhilePaused;
 import org.tallystick.contract.Call;
@@ -44,7 +43,7 @@ public final class BatchContract extends RecordContract {
     public static final int VERSION = 1;
 
     /** The sender of the calls that {@link RunDue} makes. It has no keys, and belongs to no organisation. */
-    public static final AccountId KEEPER = AccountCodec.idOf(ID);
+    public static final AccountId KEEPER = ID.account();
 
     /** Maximum number of calls per batch. */
     public static final int MAX_CALLS = 32;

@@ -1,7 +1,6 @@
 package org.tallystick.contract.fees;
 
 import java.time.Instant;
-import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
@@ -36,7 +35,7 @@ public final class FeesContract extends RecordContract {
     public static final int VERSION = 1;
 
     /** The issuer of the ledger's token, which also collects the fees. It has no keys. */
-    public static final AccountId ACCOUNT = AccountCodec.idOf(ID);
+    public static final AccountId ACCOUNT = ID.account();
 
     /** Replaces the fee parameters from the next block on. Requires a governance proposal. */
     @Label(in = "en", value = "Change the terms of fees.")

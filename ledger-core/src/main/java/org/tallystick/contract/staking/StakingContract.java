@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
@@ -77,7 +76,7 @@ public final class StakingContract extends RecordContract {
     public static final int VERSION = 1;
 
     /** Holds all stake and unclaimed rewards. It has no keys; tokens transferred to it are lost. */
-    public static final AccountId ACCOUNT = AccountCodec.idOf(ID);
+    public static final AccountId ACCOUNT = ID.account();
 
     /** The engine's {@code EvidenceVerifier}. A pure function that never throws on invalid input. */
     @FunctionalInterface

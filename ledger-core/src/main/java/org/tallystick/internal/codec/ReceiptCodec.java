@@ -37,6 +37,7 @@ public final class ReceiptCodec {
     private static final int FAILED = 3;
     private static final int REVERTED_IN_BATCH = 4;
     private static final int REPEATED = 5;
+    private static final int REVERTED_IN_CALLEE = 6;
     private static final int MAX_NAME = 64;
 
     private ReceiptCodec() {}
@@ -95,6 +96,10 @@ public final class ReceiptCodec {
         } else if (outcome instanceof Outcome.Repeated repeated) {
             out.u8(REPEATED).bytes16(repeated.result()).hash(repeated.firstTransactionId());
         } else if (outcome instanceof Outcome.Reverted rejected) {
+            if (!rejected.path().isEmpty()) {
+                out.u8(REVERTED_IN_CALLEE).u8(rejected.path().size());
+                rejected.path().forEach(contract -> out.text(contract.name()));
+            }
             out.u8(rejected.call().isPresent() ? REVERTED_IN_BATCH : REVERTED)
                     .text(rejected.contract().name())
                     .text(rejected.code())
@@ -133,17 +138,32 @@ public final class ReceiptCodec {
         int tag = in.u8("outcome");
         return switch (tag) {
             case SUCCEEDED -> new Outcome.Succeeded(in.bytes16("result", Outcome.MAX_RESULT));
-            case REVERTED, REVERTED_IN_BATCH ->
-                new Outcome.Reverted(
-                        new ContractId(in.text("contract that reverted", MAX_NAME)),
-                        in.text("revert code", Outcome.MAX_CODE),
-                        in.bytes16("revert values", Outcome.MAX_VALUES),
-                        tag == REVERTED ? OptionalInt.empty() : OptionalInt.of(in.u8("call that reverted")));
+            case REVERTED, REVERTED_IN_BATCH -> readRevert(in, tag, List.of());
+            case REVERTED_IN_CALLEE -> {
+                List<ContractId> path = in.list(
+                        in.u8("length of the path"), reader -> new ContractId(reader.text("path", MAX_NAME)));
+                if (path.isEmpty()) {
+                    throw new MalformedException("the path of a revert in a callee cannot be empty");
+                }
+                yield readRevert(in, in.u8("kind of revert"), path);
+            }
             case REPEATED ->
                 new Outcome.Repeated(in.bytes16("result", Outcome.MAX_RESULT), in.hash("first transaction"));
             case FAILED -> new Outcome.Failed(cause(in.u8("cause of failure")));
-            default -> throw new MalformedException("outcome " + tag + " is not known; 1 to 5 are");
+            default -> throw new MalformedException("outcome " + tag + " is not known; 1 to 6 are");
         };
+    }
+
+    private static Outcome readRevert(CanonicalReader in, int tag, List<ContractId> path) throws MalformedException {
+        if (tag != REVERTED && tag != REVERTED_IN_BATCH) {
+            throw new MalformedException("a path is followed by outcome 2 or 4, not " + tag);
+        }
+        return new Outcome.Reverted(
+                new ContractId(in.text("contract that reverted", MAX_NAME)),
+                in.text("revert code", Outcome.MAX_CODE),
+                in.bytes16("revert values", Outcome.MAX_VALUES),
+                tag == REVERTED ? OptionalInt.empty() : OptionalInt.of(in.u8("call that reverted")),
+                path);
     }
 
     private static List<ContractEvent> readEvents(CanonicalReader in) throws MalformedException {

@@ -75,8 +75,9 @@ public final class BlockUsage {
             size += succeeded.result().size();
         } else if (receipt.outcome() instanceof Outcome.Repeated repeated) {
             size += repeated.result().size() + Hash.SIZE;
-        } else if (receipt.outcome() instanceof Outcome.Reverted) {
+        } else if (receipt.outcome() instanceof Outcome.Reverted reverted) {
             size += Outcome.MAX_CODE + Outcome.MAX_VALUES;
+            size += reverted.path().stream().mapToInt(id -> id.name().length()).sum();
         }
         for (ContractEvent event : receipt.events()) {
             size += ContractEvent.MAX_NAME + event.data().size();

@@ -87,10 +87,11 @@ public final class BuiltInContracts {
 
     private static final SystemContract<KeyValueContract> KEY_VALUE = SystemContract.named(
                     "kv", KeyValueContract.class, KeyValueContract::new)
+            .callable()
             .build();
 
     private static final SystemContract<LogContract> LOG =
-            SystemContract.named("log", LogContract.class, LogContract::new).build();
+            SystemContract.named("log", LogContract.class, LogContract::new).callable().build();
 
     private static final SystemContract<MembersContract> MEMBERS = SystemContract.named(
                     "members", MembersContract.class, MembersContract::new)
@@ -115,6 +116,7 @@ public final class BuiltInContracts {
     private static final SystemContract<TokenContract> TOKEN = SystemContract.named(
                     "token", TokenContract.class, TokenContract::new)
             .genesisState(InitialStates::token)
+            .callable()
             .build();
 
     /** The contracts that a ledger can list. Every ledger also has {@code batch}. */
@@ -163,6 +165,11 @@ public final class BuiltInContracts {
 
     static boolean isBuiltIn(ContractId id) {
         return BY_NAME.containsKey(id.name());
+    }
+
+    /** Returns whether an application contract may call a contract. */
+    static boolean isCallable(ContractId id) {
+        return !isBuiltIn(id) || BY_NAME.get(id.name()).isCallable();
     }
 
     static boolean hasPrivilege(ContractId id, Privilege privilege) {

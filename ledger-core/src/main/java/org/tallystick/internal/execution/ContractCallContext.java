@@ -11,6 +11,7 @@ import org.tallystick.bridge.BridgeContract;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.BridgeContext;
+import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Deposit;
@@ -19,6 +20,7 @@ import org.tallystick.contract.Event;
 import org.tallystick.contract.Membership;
 import org.tallystick.contract.Proven;
 import org.tallystick.contract.Query;
+import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.Statement;
@@ -32,6 +34,7 @@ import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.internal.contract.Decision;
 import org.tallystick.internal.contract.IdempotencyKeys;
+import org.tallystick.internal.contract.LibraryReverts;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.execution.SystemContract.Privilege;
 import org.tallystick.internal.governance.GatekeeperRevocations;
@@ -62,6 +65,8 @@ import org.tallystick.model.Transaction;
  * <p>Single-use, and confined to the thread that runs the call.
  */
 final class ContractCallContext implements SystemContext, BridgeContext {
+    private static final String REENTRANT_CALL = "reentrant-call";
+
     private final ContractSet contracts;
     private final Hash id;
     private final Transaction transaction;
@@ -80,6 +85,8 @@ final class ContractCallContext implements SystemContext, BridgeContext {
     private Optional<AccountId> dryRunReader = Optional.empty();
     private Optional<ApprovedOrder> stepOf = Optional.empty(); // present in the context that makes a step's calls
     private Throwable localFailure; // a failure that may not occur on other nodes
+    private List<ContractId> path = List.of(); // in a call from a contract: all contracts of the chain, outermost first
+    private Exception nestedFailure; // the first one, which the contract cannot swallow
 
     ContractCallContext(
             ContractSet contracts,
@@ -179,6 +186,11 @@ final class ContractCallContext implements SystemContext, BridgeContext {
     @Override
     public AccountId sender() {
         return sender;
+    }
+
+    @Override
+    public AccountId self() {
+        return contract.account();
     }
 
     @Override
@@ -309,7 +321,7 @@ final class ContractCallContext implements SystemContext, BridgeContext {
 
     @Override
     public ContractStateReader readOnlyStateOf(ContractId of) {
-        return new ContractStateReader(contracts, of, this::read, meter, 0);
+        return new ContractStateReader(contracts, of, this::read, meter, 0, Optional.empty(), this::requireNoReentry);
     }
 
     @Override
@@ -398,6 +410,66 @@ final class ContractCallContext implements SystemContext, BridgeContext {
         return TokenBalances.of(this::read).get(this::read, account);
     }
 
+    // Calls between contracts
+
+    @Override
+    public <R> R call(Call<R> call) throws ContractRevert {
+        rethrowNestedFailure();
+        try {
+            RecordContract callee = contracts.of(call.getClass());
+            return callee.invoke(call, encoded -> calleeContext(callee.id()).runAsCallee(encoded));
+        } catch (Exception e) { // includes checked exceptions, which not every compiler enforces
+            nestedFailure = e;
+            throw e;
+        }
+    }
+
+    private ContractCallContext calleeContext(ContractId callee) {
+        ContractCallContext inner = new ContractCallContext(this, callee, state, self(), events);
+        inner.path = new ArrayList<>(path.isEmpty() ? List.of(contract) : path);
+        inner.path.add(callee);
+        // A reader that has named itself as the sender gets the estimate of the real call.
+        inner.dryRunReader = dryRunReader.filter(reader -> !reader.equals(transaction.sender()));
+        return inner;
+    }
+
+    private Bytes runAsCallee(Bytes call) throws ContractRevert {
+        try {
+            if (!BuiltInContracts.isCallable(contract)) {
+                throw LibraryReverts.of("not-callable");
+            } else if (path.indexOf(contract) < path.size() - 1) {
+                throw LibraryReverts.of(REENTRANT_CALL);
+            } else if (path.size() > MAX_CALL_DEPTH) {
+                throw LibraryReverts.of("call-too-deep");
+            }
+            Bytes result = run(call);
+            meter.read(result.size());
+            return result;
+        } catch (ContractRevert e) {
+            throw e.from(contract).through(path);
+        }
+    }
+
+    /** A built-in contract may be queried: those that dispatch calls expect it, and the others call no application code. */
+    private void requireNoReentry(ContractId querier, ContractId target) throws ContractRevert {
+        boolean isInProgress = target.equals(contract) || path.contains(target);
+        if (isInProgress && !target.equals(querier) && !BuiltInContracts.isBuiltIn(target)) {
+            rethrowNestedFailure();
+            ContractRevert revert = LibraryReverts.of(REENTRANT_CALL).from(target);
+            nestedFailure = revert; // or a contract that catches it would mistake it for the query's response
+            throw revert;
+        }
+    }
+
+    /** Throws the first failure of a call that the contract has made, whatever the contract has done since. */
+    void rethrowNestedFailure() throws ContractRevert {
+        if (nestedFailure instanceof ContractRevert revert) {
+            throw revert;
+        } else if (nestedFailure != null) {
+            throw nestedFailure instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(nestedFailure);
+        }
+    }
+
     // Nested calls and privileges
 
     /** Runs a call of this context's contract. */
@@ -459,9 +531,11 @@ final class ContractCallContext implements SystemContext, BridgeContext {
         state.merge(atomicState);
     }
 
+    /** A callee knows when the decision was prepared, so that it cannot undo a later action, but gets none of its authority. */
     @Override
     public Optional<Decision> decision() {
-        return caller.flatMap(outer -> outer.decision.or(outer::decision));
+        return caller.flatMap(outer -> outer.decision.or(outer::decision))
+                .map(made -> path.isEmpty() ? made : new Decision(made.id(), made.preparedAt(), List.of()));
     }
 
     @Override
@@ -531,7 +605,7 @@ final class ContractCallContext implements SystemContext, BridgeContext {
     /** Has the bridge contract check an event of another ledger, in a nested call whose sender is this contract. */
     @Override
     public <T extends Event> T accept(Proven<T> proven, String ledger, String emitter) throws ContractRevert {
-        new ContractCallContext(this, BridgeContract.ID, state, AccountCodec.idOf(contract), events)
+        new ContractCallContext(this, BridgeContract.ID, state, self(), events)
                 .run(ProvenEvents.acceptance(proven, ledger, emitter, chainId()));
         return proven.event();
     }
@@ -540,6 +614,9 @@ final class ContractCallContext implements SystemContext, BridgeContext {
 
     /** Registers an attachment of this call. The register verifies its custody. */
     void register(Deposit deposit, Class<?> personal) throws ContractRevert {
+        if (!path.isEmpty()) {
+            throw LibraryReverts.of("attachment-in-nested-call");
+        }
         ContractCallContext register = new ContractCallContext(this, AttachmentsContract.ID, state, sender, events);
         register.isAttachmentCall = true;
         register.run(BuiltInContracts.registration(deposit, personal));

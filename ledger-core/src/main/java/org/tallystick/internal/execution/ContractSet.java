@@ -35,12 +35,12 @@ import org.tallystick.model.SafeText;
 /**
  * The contract versions in effect for a block. Immutable.
  *
- * @param byQueryName the contracts that handle each query, keyed by the query's binary class name
+ * @param byRequestName the contracts that handle each call or query, keyed by its binary class name
  */
 public record ContractSet(
         Map<ContractId, Contract<?>> byId,
         Map<Class<?>, RecordContract> byRecord,
-        Map<String, List<RecordContract>> byQueryName,
+        Map<String, List<RecordContract>> byRequestName,
         SignatureVerifier verifier,
         ContractLog log) {
     /** The empty set. */
@@ -60,14 +60,14 @@ public record ContractSet(
         return new ContractSet(
                 all.stream().collect(Collectors.toUnmodifiableMap(Contract::id, contract -> contract)),
                 byRecord(all),
-                byQueryName(all),
+                byRequestName(all),
                 verifier,
                 ContractLog.NONE);
     }
 
     /** Returns the same contracts, whose transactions and queries log to a destination. */
     public ContractSet loggingTo(ContractLog destination) {
-        return new ContractSet(byId, byRecord, byQueryName, verifier, destination);
+        return new ContractSet(byId, byRecord, byRequestName, verifier, destination);
     }
 
     /** Returns the given contracts and the built-in {@code batch}, which may already be among them. */
@@ -81,12 +81,12 @@ public record ContractSet(
         return all;
     }
 
-    private static Map<String, List<RecordContract>> byQueryName(List<? extends Contract<?>> contracts) {
+    private static Map<String, List<RecordContract>> byRequestName(List<? extends Contract<?>> contracts) {
         Map<String, List<RecordContract>> byName = new HashMap<>();
         for (Contract<?> contract : contracts) {
             contract.asRecords()
                     .ifPresent(records -> records.codec().types().stream()
-                            .filter(Query.class::isAssignableFrom)
+                            .filter(type -> Query.class.isAssignableFrom(type) || Call.class.isAssignableFrom(type))
                             .forEach(type -> byName.merge(type.getName(), List.of(records), ContractSet::concat)));
         }
         return Map.copyOf(byName);
@@ -118,7 +118,7 @@ public record ContractSet(
     }
 
     /**
-     * Returns the contract that declares a call, query or event. A query may also be another contract's copy of the class.
+     * Returns the contract that declares a call, query or event. A call or query may also be another contract's copy of the class.
      *
      * @throws IllegalArgumentException if no contract matches, or a copy matches several
      */
@@ -127,7 +127,7 @@ public record ContractSet(
         if (contract != null) {
             return contract;
         }
-        List<RecordContract> matches = byQueryName.getOrDefault(type.getName(), List.of());
+        List<RecordContract> matches = byRequestName.getOrDefault(type.getName(), List.of());
         if (matches.size() != 1) {
             throw new IllegalArgumentException("the ledger lists "
                     + (matches.isEmpty() ? "no contract" : "several contracts") + " with " + type.getName());
@@ -230,6 +230,14 @@ public record ContractSet(
                         attached.get(i).getKey().deposit(), attached.get(i).getValue());
             }
         }
-        return contract.execute(decoded, context);
+        Bytes result;
+        try {
+            result = contract.execute(decoded, context);
+        } catch (Exception e) {
+            context.rethrowNestedFailure();
+            throw e;
+        }
+        context.rethrowNestedFailure();
+        return result;
     }
 }

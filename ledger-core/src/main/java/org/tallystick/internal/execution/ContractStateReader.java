@@ -34,6 +34,7 @@ import org.tallystick.schema.decoder.SchemaDecoder;
  *
  * @param depth the query nesting depth
  * @param reader the account that receives the result
+ * @param guard vetoes a query that would re-enter a contract
  */
 public record ContractStateReader(
         ContractSet contracts,
@@ -41,8 +42,18 @@ public record ContractStateReader(
         Function<HashedKey, Bytes> state,
         ResourceMeter meter,
         int depth,
-        Optional<AccountId> reader)
+        Optional<AccountId> reader,
+        ReentryGuard guard)
         implements StateReader {
+    /** Knows the contracts whose calls are in progress. */
+    public interface ReentryGuard {
+        /** For a query outside any call. */
+        ReentryGuard NONE = (querier, target) -> {};
+
+        /** Reverts if the target's state may be inconsistent, because it is waiting for the querier. */
+        void check(ContractId querier, ContractId target) throws ContractRevert;
+    }
+
     /** The resource limit per query: about 150,000 reads of small values. */
     public static final long QUERY_LIMIT = 2_000_000;
 
@@ -60,12 +71,12 @@ public record ContractStateReader(
             Function<HashedKey, Bytes> state,
             ResourceMeter meter,
             int depth) {
-        this(contracts, contract, state, meter, depth, Optional.empty());
+        this(contracts, contract, state, meter, depth, Optional.empty(), ReentryGuard.NONE);
     }
 
     /** Returns a copy that queries on behalf of the given gateway reader, if any. */
     public ContractStateReader withReader(Optional<AccountId> account) {
-        return new ContractStateReader(contracts, contract, state, meter, depth, account);
+        return new ContractStateReader(contracts, contract, state, meter, depth, account, guard);
     }
 
     @Override
@@ -89,10 +100,11 @@ public record ContractStateReader(
             throw new IllegalStateException("more than " + MAX_DEPTH + " nested cross-contract queries");
         }
         meter.call(0);
+        guard.check(contract, other.id());
         return ContractSet.timed(
                 other,
                 () -> other.answer(
-                        query, new ContractStateReader(contracts, other.id(), state, meter, depth + 1, reader)));
+                        query, new ContractStateReader(contracts, other.id(), state, meter, depth + 1, reader, guard)));
     }
 
     @Override

@@ -53,6 +53,7 @@ final class SystemContract<C extends RecordContract> {
     private final GenesisRows genesisRows;
     private final Set<Privilege> privileges;
     private final SystemCallRules rules;
+    private final boolean isCallable;
     private final AtomicReference<C> shared = new AtomicReference<>();
 
     private SystemContract(Builder<C> builder) {
@@ -63,6 +64,7 @@ final class SystemContract<C extends RecordContract> {
         this.genesisRows = builder.genesisRows;
         this.privileges = Set.copyOf(builder.privileges);
         this.rules = builder.rules;
+        this.isCallable = builder.isCallable;
     }
 
     static <C extends RecordContract> Builder<C> named(String name, Class<C> type, Supplier<C> factory) {
@@ -106,6 +108,11 @@ final class SystemContract<C extends RecordContract> {
         return rules;
     }
 
+    /** Returns whether application contracts may call it. */
+    boolean isCallable() {
+        return isCallable;
+    }
+
     /** By default a contract has no genesis state and no privileges, and its calls are ordinary. */
     static final class Builder<C extends RecordContract> {
         private final String name;
@@ -115,6 +122,7 @@ final class SystemContract<C extends RecordContract> {
         private EngineFactory engineFactory = (genesis, engine) -> Optional.empty();
         private GenesisRows genesisRows = genesis -> Map.of();
         private SystemCallRules rules = SystemCallRules.ORDINARY;
+        private boolean isCallable;
 
         private Builder(String name, Class<C> type, Supplier<C> factory) {
             this.name = name;
@@ -139,6 +147,11 @@ final class SystemContract<C extends RecordContract> {
 
         Builder<C> rules(SystemCallRules value) {
             rules = value;
+            return this;
+        }
+
+        Builder<C> callable() {
+            isCallable = true;
             return this;
         }
 

@@ -470,6 +470,7 @@ public final class ContractTestHarness {
                 ? new ContractRevert(decoded(() -> codec.get().reason(reverted)))
                 : ContractRevert.withLocalMessage(
                         reverted.code(), reverted.message().orElse(message));
+        revert = revert.from(reverted.contract()).through(reverted.path());
         return reverted.call().isPresent() ? revert.inCall(reverted.call().getAsInt()) : revert;
     }
 

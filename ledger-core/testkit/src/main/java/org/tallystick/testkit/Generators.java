@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.AccountId;
@@ -196,7 +197,8 @@ public final class Generators {
                         contract(),
                         word(Outcome.MAX_CODE),
                         bytes(between(0, Outcome.MAX_VALUES)),
-                        random.nextBoolean() ? OptionalInt.empty() : OptionalInt.of(random.nextInt(256)));
+                        random.nextBoolean() ? OptionalInt.empty() : OptionalInt.of(random.nextInt(256)),
+                        Stream.generate(this::contract).limit(random.nextBoolean() ? 0 : between(2, Outcome.MAX_PATH)).toList());
             case 2 -> new Outcome.Repeated(bytes(between(0, 64)), hash());
             default -> new Outcome.Failed(Outcome.Cause.values()[random.nextInt(Outcome.Cause.values().length)]);
         };

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
@@ -30,7 +31,10 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.KeyFileException;
 import org.tallystick.internal.lifecycle.HostEnvironment;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.Outcome;
+import org.tallystick.model.Receipt;
 import org.tallystick.model.SafeText;
 import org.tallystick.signers.DeviceException;
 import org.tallystick.spi.storage.StorageException;
@@ -104,12 +108,15 @@ enum Exit {
     }
 
     /** Creates the failure for a revert: its code, and the contract's message or the label of its reason. */
-    static CommandFailure reverted(OptionalInt call, String code, String text) {
-        String place = call.isPresent() ? "call " + (call.getAsInt() + 1) + ": " : "";
+    static CommandFailure reverted(Optional<Outcome.Reverted> outcome, String code, String text) {
+        String place = outcome.map(Outcome.Reverted::location).orElse("");
+        OptionalInt call = outcome.map(Outcome.Reverted::call).orElse(OptionalInt.empty());
+        List<String> path = outcome.map(Outcome.Reverted::path).orElse(List.of()).stream().map(ContractId::name).toList();
         boolean namesCode = text.startsWith(code + "[") || text.startsWith("the contract reverted with " + code);
         CommandFailure failure = REJECTED.because(place + (namesCode ? "" : code + ": ") + text)
                 .with("reason", code)
                 .with("message", text);
+        failure = path.isEmpty() ? failure : failure.with("revertPath", path);
         return call.isPresent() ? failure.with("revertedPart", call.getAsInt()) : failure;
     }
 
@@ -120,9 +127,13 @@ enum Exit {
         } else if (error instanceof CompletionException || error instanceof ExecutionException) {
             return of(error.getCause());
         } else if (error instanceof RevertedException reverted) {
-            return reverted(reverted.call(), reverted.code(), reverted.text(Locale.ENGLISH));
+            Optional<Outcome.Reverted> outcome = reverted.receipt()
+                    .map(Receipt::outcome)
+                    .filter(Outcome.Reverted.class::isInstance)
+                    .map(Outcome.Reverted.class::cast);
+            return reverted(outcome, reverted.code(), reverted.text(Locale.ENGLISH));
         } else if (error instanceof QueryFailedException) {
-            return reverted(OptionalInt.empty(), QueryFailedException.CODE, error.getMessage());
+            return reverted(Optional.empty(), QueryFailedException.CODE, error.getMessage());
         } else if (error instanceof HistoryUnavailableException unavailable) {
             return UNKNOWN.because(error.getMessage())
                     .with("reason", unavailable.isNotFinalYet() ? "NOT_FINAL_YET" : "PRUNED");

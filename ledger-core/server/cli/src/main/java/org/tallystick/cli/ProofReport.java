@@ -265,7 +265,8 @@ final class ProofReport {
         } else if (outcome instanceof Outcome.Reverted reverted) {
             String call =
                     reverted.call().isPresent() ? " in call " + (reverted.call().getAsInt() + 1) : "";
-            return "was reverted" + call + " by the contract " + reverted.contract() + ": "
+            return "was reverted" + call + " by the contract " + reverted.contract()
+                    + (reverted.path().isEmpty() ? "" : ", on the path " + reverted.path()) + ": "
                     + decoder(reverted.contract().name())
                             .flatMap(
                                     schema -> read(() -> schema.reason(reverted).toString()))

@@ -253,7 +253,7 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
 
     Exit.CommandFailure reverted(Outcome.Reverted why) {
         String text = declaredReason(why).or(why::message).orElse("contract " + why.contract() + " gave no message");
-        return Exit.reverted(why.call(), why.code(), text);
+        return Exit.reverted(Optional.of(why), why.code(), text);
     }
 
     /** Returns the text of a revert; empty unless the contract's schema declares its reason. */

@@ -1,5 +1,6 @@
 package org.tallystick.internal.code.check;
 
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
@@ -9,18 +10,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.objectweb.asm.Type;
+import org.tallystick.contract.Call;
 import org.tallystick.internal.code.check.AllowList.Condition;
 import org.tallystick.internal.code.check.AllowList.Listed;
 import org.tallystick.internal.code.check.AllowList.Member;
 import org.tallystick.internal.code.check.AllowList.Trait;
 
 /**
- * The rule-based part of the allow list: the library's data types, which contracts use to query built-in contracts and read the
- * results.
+ * The rule-based part of the allow list: the library's data types, which contracts use to call and query built-in contracts, and
+ * to read the results.
  *
  * <ul>
  *   <li>Of a public record in the packages {@code model} and {@code contract}, or below: the accessors. In {@code contract}
- *       also the canonical constructor.
+ *       also the canonical constructor, and for a call of {@code token}, {@code log} or {@code kv} all public ones.
  *   <li>Of a public enum there: the constants and {@code values()}.
  *   <li>A public sealed interface there may be named.
  *   <li>What is nested in {@code BridgeContract} counts as part of {@code contract}.
@@ -30,6 +32,8 @@ final class LibraryRecords {
     private static final String CONTRACT = "org/tallystick/contract/";
     private static final String BRIDGE = "org/tallystick/bridge/BridgeContract$";
     private static final String MODEL = "org/tallystick/model/";
+    private static final Set<String> CALLABLE_PACKAGES = Set.of("org.tallystick.contract.token", "org.tallystick.contract.store");
+    private static final Member CONSTRUCTOR = new Member(true, Charge.SIZE, Condition.ALWAYS);
 
     private LibraryRecords() {}
 
@@ -76,7 +80,12 @@ final class LibraryRecords {
                     .toArray(Type[]::new);
             members.put(
                     AllowList.key("<init>", Type.getMethodDescriptor(Type.VOID_TYPE, parameters)),
-                    new Member(true, Charge.SIZE, Condition.ALWAYS));
+                    CONSTRUCTOR);
+        }
+        if (Call.class.isAssignableFrom(type) && CALLABLE_PACKAGES.contains(type.getPackageName())) {
+            for (Constructor<?> constructor : type.getConstructors()) {
+                members.put(AllowList.key("<init>", Type.getConstructorDescriptor(constructor)), CONSTRUCTOR);
+            }
         }
         return members;
     }

@@ -59,6 +59,7 @@ public final class TransactionFilter {
         receipt.events().forEach(event -> contracts.add(event.contract().name()));
         if (receipt.outcome() instanceof Outcome.Reverted reverted) {
             contracts.add(reverted.contract().name());
+            reverted.path().forEach(contract -> contracts.add(contract.name()));
         }
         return contracts;
     }

@@ -230,6 +230,7 @@ public final class Documents {
      * @param time the block time; absent in the response to a submission
      * @param parts for a call of the {@code batch} contract, its calls
      * @param revertedPart the zero-based index of the call that reverted
+     * @param revertPath if a contract was calling another when it reverted, the contracts of that chain, outermost first
      * @param repeatOf the earlier transaction with the same idempotency key, whose result this one has returned
      */
     public record ReceiptDocument(
@@ -243,6 +244,7 @@ public final class Documents {
             List<NamedRecord> events,
             Optional<List<PartDocument>> parts,
             Optional<Integer> revertedPart,
+            Optional<List<ContractId>> revertPath,
             Optional<Hash> repeatOf,
             Optional<FeeDocument> fee) {}
 

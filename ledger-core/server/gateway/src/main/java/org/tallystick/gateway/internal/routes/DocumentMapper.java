@@ -90,6 +90,7 @@ final class DocumentMapper {
                 receipt.events().stream().map(this::event).toList(),
                 Optional.of(partsOf(body, outcome)).filter(parts -> !parts.isEmpty()),
                 revertedPartOf(outcome),
+                revertPathOf(outcome),
                 outcome instanceof Outcome.Repeated repeated
                         ? Optional.of(repeated.firstTransactionId())
                         : Optional.empty(),
@@ -102,7 +103,7 @@ final class DocumentMapper {
     /** A call that was malformed in its block stays malformed, even if a later version could decode it. */
     private static boolean wasMalformed(Outcome outcome) {
         return outcome instanceof Outcome.Reverted reverted
-                && reverted.call().isEmpty()
+                && reverted.location().isEmpty()
                 && reverted.values().size() == 0
                 && reverted.code().equals("malformed-call");
     }
@@ -144,6 +145,12 @@ final class DocumentMapper {
                 : Optional.empty();
     }
 
+    private static Optional<List<ContractId>> revertPathOf(Outcome outcome) {
+        return outcome instanceof Outcome.Reverted reverted && !reverted.path().isEmpty()
+                ? Optional.of(reverted.path())
+                : Optional.empty();
+    }
+
     private static Standing statusOf(Outcome outcome) {
         if (outcome instanceof Outcome.Reverted) {
             return Standing.REVERTED;
@@ -155,10 +162,7 @@ final class DocumentMapper {
 
     private Optional<String> detailOf(Outcome outcome) {
         if (outcome instanceof Outcome.Reverted reverted) {
-            String part = revertedPartOf(outcome)
-                    .map(index -> "call " + (index + 1) + ": ")
-                    .orElse("");
-            return Optional.of(part + describe(reverted));
+            return Optional.of(reverted.location() + describe(reverted));
         } else if (outcome instanceof Outcome.Failed failed) {
             return Optional.of(failed.cause().name());
         }

@@ -32,6 +32,7 @@ import { instantText } from './values.js';
  * @property {string} [repeatOf] the id of that transaction
  * @property {EncodedRecord} [revert] of a call that reverted
  * @property {number} [revertedPart] in a batch, the place of the call that reverted, from 0
+ * @property {string[]} [revertPath] the contracts that were calling one another when it reverted, outermost first
  * @property {number} [cause] of a call that failed: 1 exception, 2 out of resources, 3 unknown contract
  */
 
@@ -86,7 +87,7 @@ const SALT_KEY = { kind: 0x62, size: 5 };
 /** The domain separation byte for hashing Merkle tree and state trie nodes. */
 const NodeKind = { LEAF: 0, INNER: 1 };
 const ClaimKind = { TRANSACTION: 1, RECEIPT: 2, VALUE: 3, LINK: 5, ENTRY: 6 };
-const OutcomeKind = { SUCCEEDED: 1, REVERTED: 2, FAILED: 3, REVERTED_IN_BATCH: 4, REPEATED: 5 };
+const OutcomeKind = { SUCCEEDED: 1, REVERTED: 2, FAILED: 3, REVERTED_IN_BATCH: 4, REPEATED: 5, PATH: 6 };
 const PathEnd = { EMPTY_SUBTREE: 0, OWN_LEAF: 1, OTHER_LEAF: 2 };
 
 /** @param {number} count at least 2 */
@@ -302,10 +303,13 @@ function readRecord(input) {
 
 /**
  * @param {ByteReader} input
+ * @param {number} [maxKind]
  * @returns {ClaimedOutcome}
  */
-function readOutcome(input) {
-  switch (input.uint(U8, OutcomeKind.REPEATED)) {
+function readOutcome(input, maxKind = OutcomeKind.PATH) {
+  switch (input.uint(U8, maxKind)) {
+    case OutcomeKind.PATH:
+      return { revertPath: input.list(U8, () => input.text()), ...readOutcome(input, OutcomeKind.REVERTED_IN_BATCH) };
     case OutcomeKind.SUCCEEDED:
       return { status: 'SUCCEEDED', result: input.bytes(U16) };
     case OutcomeKind.REPEATED:

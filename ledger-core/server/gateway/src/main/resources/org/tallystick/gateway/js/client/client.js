@@ -128,6 +128,7 @@ import { encodeCall } from './values.js';
  * @property {string} [message] of a revert that has a code instead of a reason record
  * @property {{call: ContractRecord}[]} [parts] the calls of a batch, or of a step that has taken effect
  * @property {number} [revertedPart] the place among them of the one that reverted, from 0
+ * @property {string[]} [revertPath] the contracts that were calling one another when it reverted, outermost first
  */
 
 /** @typedef {Proof & TransactionFacts} ProvenTransaction */
@@ -591,6 +592,7 @@ export class Client {
       ...(message !== undefined && { message }),
       parts: await decodeParts(call, sources, events),
       revertedPart: receipt.revertedPart,
+      revertPath: receipt.revertPath,
       ...(receipt.fee && { fee: receipt.fee }),
     };
   }

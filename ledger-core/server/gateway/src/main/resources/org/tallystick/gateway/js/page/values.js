@@ -330,14 +330,14 @@ function storedText({ contract, name, value }) {
 /**
  * Summarises a transaction by its labelled events, falling back to its call.
  * @param {string} status
- * @param {Pick<Receipt, 'sender' | 'call' | 'events' | 'revert' | 'parts' | 'revertedPart'>} receipt
+ * @param {Pick<Receipt, 'sender' | 'call' | 'events' | 'revert' | 'parts' | 'revertedPart' | 'revertPath'>} receipt
  * @returns {Child}
  */
-export function story(status, { sender, call, events, revert, parts, revertedPart }) {
+export function story(status, { sender, call, events, revert, parts, revertedPart, revertPath }) {
   const labelled = events.filter((event) => label(schemaOf(event), event.name));
   if (labelled.length === 0) {
     const place = revertedPart !== undefined && [phrase('value.inCall', { number: revertedPart + 1 }), ' '];
-    const reason = revert && [place, revertSentence(revert)];
+    const reason = revert && [place, revertPath && `${revertPath.join(' > ')}: `, revertSentence(revert)];
     const failure = status !== 'SUCCEEDED' && [' ', statusBadge('bad', status), ' ', reason];
     return [phrase('value.asked', { sender: accountLink(sender), call: request(call, parts) }), failure];
   }

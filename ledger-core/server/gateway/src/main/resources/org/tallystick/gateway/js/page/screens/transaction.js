@@ -60,10 +60,10 @@ function outcomeCard({ id, status, receipt }) {
 
 /** @param {FinalTransaction} transaction */
 function transactionProofCard({ id, status, receipt }) {
-  const { sender, call, events, revert, revertedPart, fee, height } = receipt;
+  const { sender, call, events, revert, revertedPart, revertPath, fee, height } = receipt;
   const parts = receipt.parts?.map((part) => ({ call: part.call }));
   return proofCard(
-    { status, sender, call, parts, events, revert, revertedPart, fee, height, time: receipt.time },
+    { status, sender, call, parts, events, revert, revertedPart, revertPath, fee, height, time: receipt.time },
     () => session.client.proveTransaction(id),
     (proof) => el('div', phrase('proof.transaction', { story: story(proof.status, proof) })),
   );
