@@ -22,7 +22,7 @@ import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.code.DebugInformation;
 import org.tallystick.internal.code.InvalidCodeException;
 import org.tallystick.internal.code.LoadedCode;
-import org.tallystick.internal.code.QueryNames;
+import org.tallystick.internal.code.RequestNames;
 import org.tallystick.internal.code.VersionRewriter;
 import org.tallystick.internal.code.check.BoundedReader;
 import org.tallystick.internal.codec.ContractCodeCodec;
@@ -131,7 +131,7 @@ final class PackageCases {
 
     /** Does what a node does with proposed code, and then with released code. */
     private void review(ContractCode code) throws MalformedException {
-        QueryNames.of(code, ContractSchema.parse(original.schema().toUtf8()));
+        RequestNames.of(code, ContractSchema.parse(original.schema().toUtf8()));
         LoadedCode.describeSettings(code);
         List<String> problems = LoadedCode.problems(code);
         FuzzCase.rejectUnless(problems.isEmpty(), problems);

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;

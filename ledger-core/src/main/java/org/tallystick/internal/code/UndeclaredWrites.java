@@ -1,7 +1,9 @@
 package org.tallystick.internal.code;
 
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
@@ -13,6 +15,7 @@ import org.tallystick.contract.CallContext;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.RecordGroups;
 import org.tallystick.internal.code.check.BoundedReader;
 import org.tallystick.model.ContractCode;
 
@@ -25,6 +28,7 @@ final class UndeclaredWrites extends ClassVisitor {
 
     private final RecordContract contract;
     private final Set<String> problems = new LinkedHashSet<>();
+    private final Set<Class<?>> otherDeclarers = new HashSet<>();
     private String className;
     private String file;
 
@@ -36,8 +40,18 @@ final class UndeclaredWrites extends ClassVisitor {
     /** Returns each violation with its file and line. Runs no contract code. */
     static List<String> in(ContractCode code, RecordContract contract) {
         UndeclaredWrites search = new UndeclaredWrites(contract);
+        code.classes().keySet().forEach(name -> search.addIfOtherContract(search.load(name)));
         code.classes().values().forEach(bytes -> BoundedReader.of(bytes).accept(search, ClassReader.SKIP_FRAMES));
         return List.copyOf(search.problems);
+    }
+
+    /** Code that uses another contract's constant or static method contains that contract, whose records are not this one's. */
+    private void addIfOtherContract(Class<?> type) {
+        if (RecordContract.class.isAssignableFrom(type) && !type.isInstance(contract)) {
+            otherDeclarers.add(type);
+            Optional.ofNullable(type.getDeclaredAnnotation(RecordGroups.class))
+                    .ifPresent(groups -> otherDeclarers.addAll(List.of(groups.value())));
+        }
     }
 
     @Override
@@ -103,7 +117,8 @@ final class UndeclaredWrites extends ClassVisitor {
         private void checkCreation(Class<?> type) {
             boolean isEvent = Event.class.isAssignableFrom(type);
             if ((isEvent || Reason.class.isAssignableFrom(type))
-                    && !contract.codec().types().contains(type)) {
+                    && !contract.codec().types().contains(type)
+                    && !otherDeclarers.contains(type.getDeclaringClass())) {
                 problems.add(location + ": the " + (isEvent ? "event " : "reason ") + type.getName()
                         + " is not in the schema; declare it as a record directly inside "
                         + contract.getClass().getSimpleName() + " or a class that it extends");

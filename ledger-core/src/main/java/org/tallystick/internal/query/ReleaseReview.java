@@ -54,16 +54,16 @@ record ReleaseReview(ContractResolver contracts, Versions versions, StateReads s
     /** Reviews code that is released together and need not be on-chain. Results are in input order. */
     List<Preview.CodeReview> ofCode(List<ContractCode> together, Locale reader) {
         List<List<String>> ownProblems = together.stream().map(this::problems).toList();
-        Map<Integer, QueryConflicts.Party> validated = new TreeMap<>(); // only validated code is analysed further
+        Map<Integer, RequestConflicts.Party> validated = new TreeMap<>(); // only validated code is analysed further
         for (int i = 0; i < together.size(); i++) {
             if (ownProblems.get(i).isEmpty()) {
-                validated.put(i, QueryConflicts.Party.of(together.get(i)));
+                validated.put(i, RequestConflicts.Party.of(together.get(i)));
             }
         }
-        List<QueryConflicts.Party> coming = parties(versions.coming().stream().map(Release::code));
+        List<RequestConflicts.Party> coming = parties(versions.coming().stream().map(Release::code));
         coming.addAll(validated.values());
-        QueryConflicts clashes =
-                new QueryConflicts(parties(versions.active().stream().map(Versions.ActiveVersion::code)), coming);
+        RequestConflicts clashes =
+                new RequestConflicts(parties(versions.active().stream().map(Versions.ActiveVersion::code)), coming);
 
         List<Preview.CodeReview> reviews = new ArrayList<>();
         for (int i = 0; i < together.size(); i++) {
@@ -74,10 +74,10 @@ record ReleaseReview(ContractResolver contracts, Versions versions, StateReads s
         return reviews;
     }
 
-    private List<QueryConflicts.Party> parties(Stream<Optional<Hash>> hashes) {
+    private List<RequestConflicts.Party> parties(Stream<Optional<Hash>> hashes) {
         return hashes.flatMap(Optional::stream)
                 .flatMap(hash -> contracts.code(hash, state).stream())
-                .map(QueryConflicts.Party::of)
+                .map(RequestConflicts.Party::of)
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 

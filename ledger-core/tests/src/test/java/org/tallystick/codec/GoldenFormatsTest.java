@@ -174,7 +174,7 @@ class GoldenFormatsTest {
         for (int i = 0; i < all.size(); i++) {
             actual.put("receipt." + names.get(i), ReceiptCodec.encode(all.get(i)));
         }
-        Outcome inBatch = new Outcome.Reverted(TokenContract.ID, "AmountBelowZero", refused, OptionalInt.of(2));
+        Outcome inBatch = new Outcome.Reverted(TokenContract.ID, "AmountBelowZero", refused, OptionalInt.of(2), List.of());
         actual.put(
                 "receipt.reverted-in-batch", ReceiptCodec.encode(new Receipt(id, 7, 0, inBatch, 80, List.of(), salt)));
         actual.put("receipts", EncodedReceipts.of(all).bytes());

@@ -243,7 +243,7 @@ abstract class JacksonModuleContract {
         for (Object value : List.of(
                 Decimal.parse("1.5"),
                 SELL,
-                new Outcome.Reverted(new ContractId("shop"), "SoldOut", Bytes.EMPTY, OptionalInt.of(1)))) {
+                new Outcome.Reverted(new ContractId("shop"), "SoldOut", Bytes.EMPTY, OptionalInt.of(1), List.of()))) {
             assertThat(typing.read(typing.write(new Untyped(value)), Untyped.class))
                     .isEqualTo(new Untyped(value));
         }

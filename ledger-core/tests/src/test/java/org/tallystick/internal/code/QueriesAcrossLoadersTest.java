@@ -153,7 +153,7 @@ class QueriesAcrossLoadersTest {
         ContractCode till = FIRST.code("Till");
 
         assertThat(till.classes()).containsKey("shop.Prices$PriceOf").doesNotContainKey("shop.Prices$Secret");
-        assertThat(QueryNames.of(till, ContractSchema.parse(till.schema().toUtf8())))
+        assertThat(RequestNames.of(till, ContractSchema.parse(till.schema().toUtf8())))
                 .containsExactly("shop.Till$Ring");
     }
 }

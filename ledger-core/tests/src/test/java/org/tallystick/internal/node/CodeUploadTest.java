@@ -269,7 +269,7 @@ class CodeUploadTest {
         assertThat(governance.review(namesake, Locale.ENGLISH).join().problems())
                 .singleElement()
                 .asString()
-                .contains("asking queries fee with the class " + Fee.Total.class.getName());
+                .contains("asking calls or queries fee with the class " + Fee.Total.class.getName());
     }
 
     @Test
@@ -282,7 +282,7 @@ class CodeUploadTest {
         assertThat(governance.review(namesake, Locale.ENGLISH).join().problems())
                 .singleElement()
                 .asString()
-                .contains("asking queries fee");
+                .contains("asking calls or queries fee");
     }
 
     @Test
@@ -296,7 +296,7 @@ class CodeUploadTest {
                 .flatMap(Preview.CodeReview::problems)
                 .isEmpty();
         assertThatThrownBy(governance.release(ledger.account(OWN), List.of(namesake, asking))::join)
-                .hasMessageContaining("asking queries fee with the class");
+                .hasMessageContaining("asking calls or queries fee with the class");
         assertThat(governance.code(namesake.hash()).join()).isEmpty();
 
         var proposal = governance.proposal(uploadUnchecked(asking), fees.upload(SECOND, namesake));
@@ -304,7 +304,7 @@ class CodeUploadTest {
                 .flatMap(Preview.CodeReview::problems)
                 .satisfiesExactly(
                         ofAsking -> assertThat(ofAsking).contains("queries fee and namesake", "only one of them"),
-                        ofNamesake -> assertThat(ofNamesake).contains("give your query another class name"));
+                        ofNamesake -> assertThat(ofNamesake).contains("give your record another class name"));
     }
 
     @Test
