@@ -100,8 +100,7 @@ public final class RevertedException extends LedgerException {
     /** Creates the exception for an unsuccessful transaction, without the contract's schema. */
     static RevertedException of(Receipt receipt) {
         if (receipt.outcome() instanceof Outcome.Reverted reverted) {
-            return new RevertedException(
-                    reverted.code(), null, language -> describe(reverted), reverted, receipt);
+            return new RevertedException(reverted.code(), null, language -> describe(reverted), reverted, receipt);
         }
         Outcome.Cause cause = ((Outcome.Failed) receipt.outcome()).cause();
         String explanation = switch (cause) {
@@ -112,8 +111,7 @@ public final class RevertedException extends LedgerException {
                 "the call used up its resource limit; look for an endless loop, or do less work per call";
             case UNKNOWN_CONTRACT -> "it does not exist on this ledger";
         };
-        return new RevertedException(
-                cause.name(), null, plainText(cause.name(), explanation), null, receipt);
+        return new RevertedException(cause.name(), null, plainText(cause.name(), explanation), null, receipt);
     }
 
     /** Creates the exception for a rejected query, without the contract's schema. */

@@ -38,7 +38,13 @@ public final class ContractRevert extends Exception {
     }
 
     private ContractRevert(
-            String code, String message, Reason reason, Bytes values, ContractId contract, OptionalInt call, List<ContractId> path) {
+            String code,
+            String message,
+            Reason reason,
+            Bytes values,
+            ContractId contract,
+            OptionalInt call,
+            List<ContractId> path) {
         super(message, null, false, true);
         this.code = code;
         this.reason = reason;
@@ -138,7 +144,9 @@ public final class ContractRevert extends Exception {
 
     /** Returns a copy with the index of the call in a batch. The index has no effect on the receipt if any other contract sets it. */
     public ContractRevert inCall(int index) {
-        return RevertTracer.replacing(this, new ContractRevert(code, super.getMessage(), reason, values, contract, OptionalInt.of(index), path));
+        return RevertTracer.replacing(
+                this,
+                new ContractRevert(code, super.getMessage(), reason, values, contract, OptionalInt.of(index), path));
     }
 
     /** Returns the contracts whose calls were in progress, outermost first; see {@link Outcome.Reverted#path}. */
@@ -150,18 +158,23 @@ public final class ContractRevert extends Exception {
     @Experimental
     public ContractRevert through(List<ContractId> contracts) {
         return path.isEmpty()
-                ? RevertTracer.replacing(this, new ContractRevert(code, super.getMessage(), reason, values, contract, call, List.copyOf(contracts)))
+                ? RevertTracer.replacing(
+                        this,
+                        new ContractRevert(
+                                code, super.getMessage(), reason, values, contract, call, List.copyOf(contracts)))
                 : this;
     }
 
     /** Returns a copy with the reason converted to the calling contract's classes. */
     ContractRevert withReason(Optional<Reason> copy) {
-        return RevertTracer.replacing(this, new ContractRevert(code, super.getMessage(), copy.orElse(null), values, contract, call, path));
+        return RevertTracer.replacing(
+                this, new ContractRevert(code, super.getMessage(), copy.orElse(null), values, contract, call, path));
     }
 
     /** Returns a copy with the reason encoded, as it propagates out of a contract. */
     ContractRevert encoded(ContractId from, Bytes encodedValues) {
-        return RevertTracer.replacing(this, new ContractRevert(code, super.getMessage(), reason, encodedValues, from, call, path));
+        return RevertTracer.replacing(
+                this, new ContractRevert(code, super.getMessage(), reason, encodedValues, from, call, path));
     }
 
     /** Records the stack trace only in the test harness and in development mode. */

@@ -11,19 +11,17 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.StateValue;
-import org.tallystick.contract.Unit;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
-import org.tallystick.model.Hash;
 
 /** An English auction. The contract holds the item and the highest bid, and refunds a bid as soon as it is outbid. */
 public final class Auction extends RecordContract {
     /** Offers the sender's item, for which it must have approved this contract. Returns the number of the lot. */
-    public record Offer(long item, Hash asset, @Unit("{asset}") Amount minimum, Instant endsAt) implements Call<Long> {}
+    public record Offer(long item, Price minimum, Instant endsAt) implements Call<Long> {}
 
     /** Bids at least the minimum, and more than the highest bid, within the sender's allowance. */
-    public record Bid(long lot, Hash asset, @Unit("{asset}") Amount amount) implements Call<Void> {}
+    public record Bid(long lot, Price price) implements Call<Void> {}
 
     /** Exchanges item and price after the end, or returns the item if there was no bid. Any account may send it. */
     public record Close(long lot) implements Call<Void> {}
@@ -35,7 +33,7 @@ public final class Auction extends RecordContract {
     public record UnknownLot(long lot) implements Reason {}
 
     /** The bid is in another asset, or below {@code minimum}. */
-    public record BidTooLow(Hash asset, @Unit("{asset}") Amount minimum) implements Reason {}
+    public record BidTooLow(Price minimum) implements Reason {}
 
     /** Bidding has ended. */
     public record Ended(Instant endsAt) implements Reason {}
@@ -47,7 +45,7 @@ public final class Auction extends RecordContract {
     public record Lot(AccountId seller, Offer offer, Optional<HighestBid> highest) {}
 
     /** The bid that the contract holds. */
-    public record HighestBid(AccountId bidder, Bid bid) {}
+    public record HighestBid(AccountId bidder, Price price) {}
 
     private final StateMap<Long, Lot> lots = table("lots", Long.class, Lot.class);
     private final StateValue<Long> lastNumber = value("lastNumber", Long.class);
@@ -71,17 +69,28 @@ public final class Auction extends RecordContract {
 
     private void bid(Bid bid, CallContext context) throws ContractRevert {
         Lot lot = find(context, bid.lot());
-        Offer offer = lot.offer();
-        require(context.timestamp().isBefore(offer.endsAt()), new Ended(offer.endsAt()));
-        Amount minimum = lot.highest().map(highest -> highest.bid().amount().plus(Amount.of(1))).orElse(offer.minimum());
-        boolean isEnough = bid.asset().equals(offer.asset()) && bid.amount().compareTo(minimum) >= 0;
-        require(isEnough, new BidTooLow(offer.asset(), minimum));
+        require(
+                context.timestamp().isBefore(lot.offer().endsAt()),
+                new Ended(lot.offer().endsAt()));
+        Price price = bid.price();
+        Price minimum = minimumBid(lot);
+        boolean isEnough =
+                price.asset().equals(minimum.asset()) && price.amount().compareTo(minimum.amount()) >= 0;
+        require(isEnough, new BidTooLow(minimum));
         if (lot.highest().isPresent()) {
             HighestBid outbid = lot.highest().get();
-            context.call(new TokenContract.Transfer(offer.asset(), outbid.bidder(), outbid.bid().amount()));
+            pay(context, outbid.price(), outbid.bidder());
         }
-        context.call(new TokenContract.TransferFrom(offer.asset(), context.sender(), context.self(), bid.amount()));
-        lots.put(context, bid.lot(), new Lot(lot.seller(), offer, Optional.of(new HighestBid(context.sender(), bid))));
+        context.call(new TokenContract.TransferFrom(price.asset(), context.sender(), context.self(), price.amount()));
+        HighestBid highest = new HighestBid(context.sender(), price);
+        lots.put(context, bid.lot(), new Lot(lot.seller(), lot.offer(), Optional.of(highest)));
+    }
+
+    private static Price minimumBid(Lot lot) {
+        return lot.highest()
+                .map(HighestBid::price)
+                .map(price -> new Price(price.asset(), price.amount().plus(Amount.of(1))))
+                .orElse(lot.offer().minimum());
     }
 
     private void close(Close call, CallContext context) throws ContractRevert {
@@ -92,8 +101,12 @@ public final class Auction extends RecordContract {
         AccountId nextOwner = lot.highest().map(HighestBid::bidder).orElse(lot.seller());
         context.call(new ItemRegistry.Transfer(offer.item(), context.self(), nextOwner));
         if (lot.highest().isPresent()) {
-            context.call(new TokenContract.Transfer(offer.asset(), lot.seller(), lot.highest().get().bid().amount()));
+            pay(context, lot.highest().get().price(), lot.seller());
         }
+    }
+
+    private static void pay(CallContext context, Price price, AccountId to) throws ContractRevert {
+        context.call(new TokenContract.Transfer(price.asset(), to, price.amount()));
     }
 
     private Lot find(StateReader state, long lot) throws ContractRevert {

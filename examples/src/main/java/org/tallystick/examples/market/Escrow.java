@@ -9,17 +9,13 @@ import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateValue;
-import org.tallystick.contract.Unit;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.Amount;
-import org.tallystick.model.Hash;
 
 /** Settles trades by delivery versus payment: the seller gets the buyer's tokens exactly if the buyer gets the item. */
 public final class Escrow extends RecordContract {
     /** The buyer pays the price into escrow, within its allowance. Returns the number of the trade. */
-    public record Buy(AccountId seller, long item, Hash asset, @Unit("{asset}") Amount price, Instant deadline)
-            implements Call<Long> {}
+    public record Buy(AccountId seller, long item, Price price, Instant deadline) implements Call<Long> {}
 
     /** The seller delivers the item before the deadline, and is paid. It must have approved this contract for the item. */
     public record Deliver(long trade) implements Call<Void> {}
@@ -29,7 +25,7 @@ public final class Escrow extends RecordContract {
     public record Refund(long trade) implements Call<Void> {}
 
     /** A trade that is paid, but neither delivered nor refunded. */
-    public record Trade(AccountId buyer, Buy terms) {}
+    public record Trade(AccountId buyer, AccountId seller, long item, Price price, Instant deadline) {}
 
     private final StateMap<Long, Trade> trades = table("trades", Long.class, Trade.class);
     private final StateValue<Long> lastNumber = value("lastNumber", Long.class);
@@ -42,28 +38,29 @@ public final class Escrow extends RecordContract {
         voidCall(Refund.class, this::refund);
     }
 
-    private long buy(Buy terms, CallContext context) throws ContractRevert {
-        context.call(new TokenContract.TransferFrom(terms.asset(), context.sender(), context.self(), terms.price()));
+    private long buy(Buy call, CallContext context) throws ContractRevert {
         long number = lastNumber.get(context).orElse(0L) + 1;
         lastNumber.set(context, number);
-        trades.put(context, number, new Trade(context.sender(), terms));
+        Price price = call.price();
+        trades.put(context, number, new Trade(context.sender(), call.seller(), call.item(), price, call.deadline()));
+        context.call(new TokenContract.TransferFrom(price.asset(), context.sender(), context.self(), price.amount()));
         return number;
     }
 
     private void deliver(Deliver call, CallContext context) throws ContractRevert {
         Trade trade = close(context, call.trade());
-        Buy terms = trade.terms();
-        require(context.sender().equals(terms.seller()), new NotSeller());
-        require(context.timestamp().isBefore(terms.deadline()), new TooLate(terms.deadline()));
-        context.call(new ItemRegistry.Transfer(terms.item(), terms.seller(), trade.buyer()));
-        context.call(new TokenContract.Transfer(terms.asset(), terms.seller(), terms.price()));
+        require(context.sender().equals(trade.seller()), new NotSeller());
+        require(context.timestamp().isBefore(trade.deadline()), new TooLate());
+        context.call(new ItemRegistry.Transfer(trade.item(), trade.seller(), trade.buyer()));
+        Price price = trade.price();
+        context.call(new TokenContract.Transfer(price.asset(), trade.seller(), price.amount()));
     }
 
     private void refund(Refund call, CallContext context) throws ContractRevert {
         Trade trade = close(context, call.trade());
-        Buy terms = trade.terms();
-        require(!context.timestamp().isBefore(terms.deadline()), new TooEarly(terms.deadline()));
-        context.call(new TokenContract.Transfer(terms.asset(), trade.buyer(), terms.price()));
+        require(!context.timestamp().isBefore(trade.deadline()), new TooEarly());
+        Price price = trade.price();
+        context.call(new TokenContract.Transfer(price.asset(), trade.buyer(), price.amount()));
     }
 
     private Trade close(CallContext context, long number) throws ContractRevert {
@@ -79,8 +76,8 @@ public final class Escrow extends RecordContract {
     public record NotSeller() implements Reason {}
 
     /** The deadline for delivery has passed. */
-    public record TooLate(Instant deadline) implements Reason {}
+    public record TooLate() implements Reason {}
 
     /** The seller can still deliver. */
-    public record TooEarly(Instant deadline) implements Reason {}
+    public record TooEarly() implements Reason {}
 }

@@ -234,7 +234,12 @@ public final class ApprovalsContract extends RecordContract {
             @MaxItems(Outcome.MAX_PATH) List<@MaxBytes(64) String> path) {
         /** For {@link ContractCodec#reason}. */
         public Outcome.Reverted reverted() {
-            return new Outcome.Reverted(new ContractId(contract), code, values, OptionalInt.empty(), path.stream().map(ContractId::new).toList());
+            return new Outcome.Reverted(
+                    new ContractId(contract),
+                    code,
+                    values,
+                    OptionalInt.empty(),
+                    path.stream().map(ContractId::new).toList());
         }
     }
 

@@ -55,6 +55,7 @@ final class ApprovalsLabels {
             orderPrepared = opdracht voorbereid
             orderRejected = opdracht afgewezen
             orders = opdrachten
+            path = pad
             person = persoon
             prepare = voorbereiden
             preparer = voorbereider

@@ -105,8 +105,12 @@ record StepRules(OrderRepository book, DeviceRules devices, StateMap<StepOfOrder
                 throw revert;
             }
             ContractId contract = revert.contract().orElse(ApprovalsContract.ID);
-            StepFailure failure =
-                    new StepFailure(revert.call().orElseThrow(), contract.name(), revert.code(), revert.values(), revert.path().stream().map(ContractId::name).toList());
+            StepFailure failure = new StepFailure(
+                    revert.call().orElseThrow(),
+                    contract.name(),
+                    revert.code(),
+                    revert.values(),
+                    revert.path().stream().map(ContractId::name).toList());
             return new StepResult(List.of(), Optional.of(failure));
         }
     }

@@ -33,8 +33,11 @@ public final class RequestNames {
     /** Returns the classes that are calls or queries in the schema. Unreadable class files are ignored. */
     public static SortedSet<String> of(ContractCode code, ContractSchema schema) {
         Map<String, List<String>> bySimpleName = new HashMap<>();
-        code.classes().forEach((name, classFile) -> simpleNameOfRequest(name, classFile)
-                .ifPresent(simple -> bySimpleName.computeIfAbsent(simple, unused -> new ArrayList<>()).add(name)));
+        code.classes()
+                .forEach((name, classFile) -> simpleNameOfRequest(name, classFile)
+                        .ifPresent(simple -> bySimpleName
+                                .computeIfAbsent(simple, unused -> new ArrayList<>())
+                                .add(name)));
         SortedSet<String> names = new TreeSet<>();
         Stream.concat(schema.calls().stream(), schema.queries().stream())
                 .map(operation -> bySimpleName.getOrDefault(operation.type().name(), List.of()))
@@ -47,7 +50,8 @@ public final class RequestNames {
         if (namesakes.size() < 2) {
             return namesakes;
         }
-        ClassReferences main = ClassReferences.of(code.mainClass(), code.classes().get(code.mainClass()));
+        ClassReferences main =
+                ClassReferences.of(code.mainClass(), code.classes().get(code.mainClass()));
         Set<String> declarers = new HashSet<>(main.recordGroups());
         declarers.addAll(main.parents());
         declarers.add(code.mainClass());

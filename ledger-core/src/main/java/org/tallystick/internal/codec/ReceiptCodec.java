@@ -140,8 +140,8 @@ public final class ReceiptCodec {
             case SUCCEEDED -> new Outcome.Succeeded(in.bytes16("result", Outcome.MAX_RESULT));
             case REVERTED, REVERTED_IN_BATCH -> readRevert(in, tag, List.of());
             case REVERTED_IN_CALLEE -> {
-                List<ContractId> path = in.list(
-                        in.u8("length of the path"), reader -> new ContractId(reader.text("path", MAX_NAME)));
+                List<ContractId> path =
+                        in.list(in.u8("length of the path"), reader -> new ContractId(reader.text("path", MAX_NAME)));
                 if (path.isEmpty()) {
                     throw new MalformedException("the path of a revert in a callee cannot be empty");
                 }

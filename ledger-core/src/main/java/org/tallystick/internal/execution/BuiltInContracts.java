@@ -90,8 +90,10 @@ public final class BuiltInContracts {
             .callable()
             .build();
 
-    private static final SystemContract<LogContract> LOG =
-            SystemContract.named("log", LogContract.class, LogContract::new).callable().build();
+    private static final SystemContract<LogContract> LOG = SystemContract.named(
+                    "log", LogContract.class, LogContract::new)
+            .callable()
+            .build();
 
     private static final SystemContract<MembersContract> MEMBERS = SystemContract.named(
                     "members", MembersContract.class, MembersContract::new)

@@ -127,7 +127,8 @@ final class CallRunner {
     private Outcome reverted(ContractId called, ContractRevert revert) {
         try {
             OptionalInt call = called.equals(BatchContract.ID) ? revert.call() : OptionalInt.empty();
-            return new Outcome.Reverted(revert.contract().orElse(called), revert.code(), revert.values(), call, revert.path());
+            return new Outcome.Reverted(
+                    revert.contract().orElse(called), revert.code(), revert.values(), call, revert.path());
         } catch (RuntimeException e) { // null or out-of-bounds code or values: as deterministic as a revert
             lastThrown = e;
             return new Outcome.Failed(Outcome.Cause.EXCEPTION);

@@ -466,7 +466,9 @@ final class ContractCallContext implements SystemContext, BridgeContext {
         if (nestedFailure instanceof ContractRevert revert) {
             throw revert;
         } else if (nestedFailure != null) {
-            throw nestedFailure instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(nestedFailure);
+            throw nestedFailure instanceof RuntimeException unchecked
+                    ? unchecked
+                    : new IllegalStateException(nestedFailure);
         }
     }
 

@@ -19,11 +19,13 @@ public final class RevertText {
     /** The library's own messages are not in receipts, so that rewording one cannot fork a ledger. */
     private static final Map<String, String> OF_LIBRARY = Map.ofEntries(
             Map.entry("malformed-call", "the call cannot be read"),
-            Map.entry("idempotency-key-reused",
+            Map.entry(
+                    "idempotency-key-reused",
                     "another call has succeeded with this idempotency key. If this is a retry with other content, do not repeat it; otherwise give each write its own key"),
             Map.entry("just-withdrawn", "this key was withdrawn in the last 15 minutes; sign again later"),
             Map.entry("only-for-the-ledger", "only the ledger registers an attachment; name it in a contract's call"),
-            Map.entry("revoke-gatekeeper-alone",
+            Map.entry(
+                    "revoke-gatekeeper-alone",
                     "a gatekeeper for all organisations could make the other calls revert, and so keep its role;"
                             + " revoke it in a proposal of its own"),
             Map.entry("signer-withdrawn", "a device that signed this order was withdrawn; reject the order"),
@@ -31,10 +33,14 @@ public final class RevertText {
             Map.entry("superseded", "its signer has made a statement that ends later; sign a new one"),
             Map.entry("unknown-contract", "the ledger has no such contract"),
             Map.entry("valid-too-long", "this statement may be valid for 15 minutes at most"),
-            Map.entry("reentrant-call", "a contract cannot be called or queried by a contract that it has called; pass the data in the call"),
+            Map.entry(
+                    "reentrant-call",
+                    "a contract cannot be called or queried by a contract that it has called; pass the data in the call"),
             Map.entry("call-too-deep", "a chain of calls has at most 8 contracts"),
             Map.entry("not-callable", "a contract can call only application contracts, token, log and kv"),
-            Map.entry("attachment-in-nested-call", "a contract cannot pass an attachment to another contract; pass its commitment"));
+            Map.entry(
+                    "attachment-in-nested-call",
+                    "a contract cannot pass an attachment to another contract; pass its commitment"));
 
     private RevertText() {}
 

@@ -198,7 +198,9 @@ public final class Generators {
                         word(Outcome.MAX_CODE),
                         bytes(between(0, Outcome.MAX_VALUES)),
                         random.nextBoolean() ? OptionalInt.empty() : OptionalInt.of(random.nextInt(256)),
-                        Stream.generate(this::contract).limit(random.nextBoolean() ? 0 : between(2, Outcome.MAX_PATH)).toList());
+                        Stream.generate(this::contract)
+                                .limit(random.nextBoolean() ? 0 : between(2, Outcome.MAX_PATH))
+                                .toList());
             case 2 -> new Outcome.Repeated(bytes(between(0, 64)), hash());
             default -> new Outcome.Failed(Outcome.Cause.values()[random.nextInt(Outcome.Cause.values().length)]);
         };

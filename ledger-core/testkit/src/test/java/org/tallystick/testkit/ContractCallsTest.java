@@ -107,7 +107,8 @@ class ContractCallsTest {
                 case QUERY_ITSELF -> context.query(new Count());
                 default -> {}
             }
-            return new Seen(count.get(context).orElseThrow(), context.sender(), context.reader(), context.organisation());
+            return new Seen(
+                    count.get(context).orElseThrow(), context.sender(), context.reader(), context.organisation());
         }
 
         private static long queryShop(CallContext context) {
@@ -209,8 +210,14 @@ class ContractCallsTest {
 
         assertThat(harness.query(new TokenContract.BalanceOf(points, shop))).isEqualTo(Amount.of(3));
         assertThat(harness.query(new TokenContract.BalanceOf(points, alice))).isEqualTo(Amount.of(2));
-        assertThat(harness.query(new LogContract.Get("rewards", 0)).orElseThrow().sender()).isEqualTo(shop);
-        assertThat(harness.query(new KeyValueContract.Get("rewards", "last")).orElseThrow().owner()).isEqualTo(shop);
+        assertThat(harness.query(new LogContract.Get("rewards", 0))
+                        .orElseThrow()
+                        .sender())
+                .isEqualTo(shop);
+        assertThat(harness.query(new KeyValueContract.Get("rewards", "last"))
+                        .orElseThrow()
+                        .owner())
+                .isEqualTo(shop);
     }
 
     @ParameterizedTest
@@ -294,8 +301,10 @@ class ContractCallsTest {
 
     @Test
     void otherBuiltInContractsAndAttachmentsAreRefused() throws Exception {
-        assertThat(revertOf(() -> harness.call(alice, new Shop.TakeKeys())).code()).isEqualTo("not-callable");
-        assertThat(revertOf(() -> harness.call(alice, new Shop.Forward(Attachment.of(new Note("private"))))).code())
+        assertThat(revertOf(() -> harness.call(alice, new Shop.TakeKeys())).code())
+                .isEqualTo("not-callable");
+        assertThat(revertOf(() -> harness.call(alice, new Shop.Forward(Attachment.of(new Note("private")))))
+                        .code())
                 .isEqualTo("attachment-in-nested-call");
     }
 

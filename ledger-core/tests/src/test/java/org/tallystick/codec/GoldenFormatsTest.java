@@ -174,13 +174,15 @@ class GoldenFormatsTest {
         for (int i = 0; i < all.size(); i++) {
             actual.put("receipt." + names.get(i), ReceiptCodec.encode(all.get(i)));
         }
-        Outcome inBatch = new Outcome.Reverted(TokenContract.ID, "AmountBelowZero", refused, OptionalInt.of(2), List.of());
+        Outcome inBatch =
+                new Outcome.Reverted(TokenContract.ID, "AmountBelowZero", refused, OptionalInt.of(2), List.of());
         actual.put(
                 "receipt.reverted-in-batch", ReceiptCodec.encode(new Receipt(id, 7, 0, inBatch, 80, List.of(), salt)));
         List<ContractId> path = List.of(new ContractId("escrow"), TokenContract.ID);
         Outcome inCallee = new Outcome.Reverted(TokenContract.ID, "AmountBelowZero", refused, OptionalInt.of(2), path);
         actual.put(
-                "receipt.reverted-in-callee", ReceiptCodec.encode(new Receipt(id, 7, 0, inCallee, 80, List.of(), salt)));
+                "receipt.reverted-in-callee",
+                ReceiptCodec.encode(new Receipt(id, 7, 0, inCallee, 80, List.of(), salt)));
         actual.put("receipts", EncodedReceipts.of(all).bytes());
         actual.put("receipts.root", ReceiptCodec.receiptRoot(all).toBytes());
     }

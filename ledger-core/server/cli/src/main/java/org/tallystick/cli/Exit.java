@@ -111,7 +111,9 @@ enum Exit {
     static CommandFailure reverted(Optional<Outcome.Reverted> outcome, String code, String text) {
         String place = outcome.map(Outcome.Reverted::location).orElse("");
         OptionalInt call = outcome.map(Outcome.Reverted::call).orElse(OptionalInt.empty());
-        List<String> path = outcome.map(Outcome.Reverted::path).orElse(List.of()).stream().map(ContractId::name).toList();
+        List<String> path = outcome.map(Outcome.Reverted::path).orElse(List.of()).stream()
+                .map(ContractId::name)
+                .toList();
         boolean namesCode = text.startsWith(code + "[") || text.startsWith("the contract reverted with " + code);
         CommandFailure failure = REJECTED.because(place + (namesCode ? "" : code + ": ") + text)
                 .with("reason", code)

@@ -32,7 +32,8 @@ final class LibraryRecords {
     private static final String CONTRACT = "org/tallystick/contract/";
     private static final String BRIDGE = "org/tallystick/bridge/BridgeContract$";
     private static final String MODEL = "org/tallystick/model/";
-    private static final Set<String> CALLABLE_PACKAGES = Set.of("org.tallystick.contract.token", "org.tallystick.contract.store");
+    private static final Set<String> CALLABLE_PACKAGES =
+            Set.of("org.tallystick.contract.token", "org.tallystick.contract.store");
     private static final Member CONSTRUCTOR = new Member(true, Charge.SIZE, Condition.ALWAYS);
 
     private LibraryRecords() {}
@@ -78,9 +79,7 @@ final class LibraryRecords {
             Type[] parameters = Arrays.stream(components)
                     .map(component -> Type.getType(component.getType()))
                     .toArray(Type[]::new);
-            members.put(
-                    AllowList.key("<init>", Type.getMethodDescriptor(Type.VOID_TYPE, parameters)),
-                    CONSTRUCTOR);
+            members.put(AllowList.key("<init>", Type.getMethodDescriptor(Type.VOID_TYPE, parameters)), CONSTRUCTOR);
         }
         if (Call.class.isAssignableFrom(type) && CALLABLE_PACKAGES.contains(type.getPackageName())) {
             for (Constructor<?> constructor : type.getConstructors()) {

@@ -62,10 +62,8 @@ class CallsAcrossLoadersTest {
 
     /** Sends a contract's only call, which has one number, and returns the last byte of the result. */
     private static int send(ContractTestHarness harness, String call, int number) throws ContractRevert {
-        Bytes encoded = new CanonicalWriter(16)
-                .raw(Bytes.utf8(call + '\0'))
-                .i32(number)
-                .toBytes();
+        Bytes encoded =
+                new CanonicalWriter(16).raw(Bytes.utf8(call + '\0')).i32(number).toBytes();
         return harness.call(harness.account("alice"), encoded).get(Integer.BYTES - 1);
     }
 
@@ -89,7 +87,8 @@ class CallsAcrossLoadersTest {
 
     @Test
     void aCopyOfAnotherFormIsRejectedThoughItsBytesWouldFit() {
-        ContractCode swapped = Compiled.of(SOURCE.replace("int amount, int fee", "int fee, int amount")).code("Bank");
+        ContractCode swapped = Compiled.of(SOURCE.replace("int amount, int fee", "int fee, int amount"))
+                .code("Bank");
         ContractTestHarness harness = harnessWith(FIRST.code("Agent"), swapped);
 
         assertThatIllegalStateException()
@@ -112,8 +111,9 @@ class CallsAcrossLoadersTest {
         Compiled chain = Compiled.of(IntStream.range(0, links)
                 .mapToObj(link -> LINK.formatted(link, (link + 1) % links))
                 .collect(Collectors.joining()));
-        ContractTestHarness harness = harnessWith(
-                IntStream.range(0, links).mapToObj(link -> chain.code("Link" + link)).toArray(ContractCode[]::new));
+        ContractTestHarness harness = harnessWith(IntStream.range(0, links)
+                .mapToObj(link -> chain.code("Link" + link))
+                .toArray(ContractCode[]::new));
 
         assertThat(send(harness, "Pass", links - 2)).isEqualTo(links - 2);
         ContractRevert revert = catchThrowableOfType(ContractRevert.class, () -> send(harness, "Pass", links - 1));

@@ -7,7 +7,7 @@ import { sha256, utf8 } from './bytes.js';
 const SCHEMA_HASHES = new Map([
   ['access', 'c93efc69ba1a0e91baaf4d45ca10891c278627b5f767336e035a9cedc23fb7c7'],
   ['accounts', 'ca3e05802dc35e3a23c2f84b21532a2bcbffdd764c7accbcf9e469e7f1d09c29'],
-  ['approvals', '2e50d02531cd56af70ec8fce9efee2d9305876619bd11a49e54201716a7425be'],
+  ['approvals', '7e237d7d3ec6fc32d2c511a255a3f48bb1a9be33e0fd5a5759befabbde96b6c4'],
   ['attachments', '9227c3531928a24a57610f60d70ad7a7e5750116d6118eb96ad747b277922e6f'],
   ['batch', '83047e328d9ff3f4ab9d16b5ce32972b31704cc2af20857c5b03e0a0bd0b9da0'],
   ['bridge', '08e03e30c54d6442e0e9408bc1494351416b3f2eeec9faf6bc0d5cb2678c5893'],
