@@ -38,7 +38,9 @@ final class FieldAdvice {
             case "byte[]" -> "Bytes";
             case "Date", "Calendar", "Timestamp", "LocalDateTime", "OffsetDateTime", "ZonedDateTime" ->
                 "Instant, or LocalDate for a day in the ledger's time zone";
-            case "LocalTime" -> "a Duration since midnight";
+            case "LocalTime", "OffsetTime" -> "a Duration since midnight";
+            case "MonthDay" -> "an int each for the month and the day";
+            case "ZoneOffset", "ZoneId" -> "an int of seconds from UTC";
             case "Period" -> "Duration, or an int of days or months";
             case "Year" -> "int";
             case "Map", "HashMap", "LinkedHashMap", "TreeMap", "SortedMap", "NavigableMap", "EnumMap" -> "Map<K, V>";

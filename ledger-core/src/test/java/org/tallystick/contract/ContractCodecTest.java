@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.time.Instant;
+import java.time.LocalTime;
+import java.time.MonthDay;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,6 +22,10 @@ class ContractCodecTest {
     record Misplaced(@MaxBytes(10) Optional<String> text) implements Call<Void> {}
 
     record Floating(double amount) implements Call<Void> {}
+
+    record CutOff(LocalTime time) implements Call<Void> {}
+
+    record Holiday(MonthDay day) implements Call<Void> {}
 
     record Mapping(TreeMap<String, Long> map) implements Call<Void> {}
 
@@ -70,6 +76,8 @@ class ContractCodecTest {
         assertImpossible(
                 Floating.class,
                 "Floating.amount has the type double; use Decimal, or Amount for money; supported types are long,");
+        assertImpossible(CutOff.class, "CutOff.time has the type java.time.LocalTime; use a Duration since midnight");
+        assertImpossible(Holiday.class, "Holiday.day has the type java.time.MonthDay; use an int each for the month");
         assertImpossible(Mapping.class, "Mapping.map has the type java.util.TreeMap; use Map<K, V>");
         assertImpossible(Endless.class, "a record cannot contain itself");
         assertImpossible(ManyOfNothing.class, "the items of a list have at least one field");

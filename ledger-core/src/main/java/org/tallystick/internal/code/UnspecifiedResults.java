@@ -27,6 +27,10 @@ public final class UnspecifiedResults {
             "java/lang/String.format(Ljava/util/Locale;Ljava/lang/String;[Ljava/lang/Object;)Ljava/lang/String;", // %n
             "java/lang/String.formatted([Ljava/lang/Object;)Ljava/lang/String;",
             "java/lang/System.lineSeparator()Ljava/lang/String;",
+            "java/time/Instant.until(Ljava/time/temporal/Temporal;Ljava/time/temporal/TemporalUnit;)J",
+            "java/time/temporal/Temporal.until(Ljava/time/temporal/Temporal;Ljava/time/temporal/TemporalUnit;)J",
+            "java/time/temporal/ChronoUnit.between(Ljava/time/temporal/Temporal;Ljava/time/temporal/Temporal;)J",
+            "java/time/temporal/TemporalUnit.between(Ljava/time/temporal/Temporal;Ljava/time/temporal/Temporal;)J",
             "java/math/BigDecimal.movePointLeft(I)Ljava/math/BigDecimal;",
             "java/math/BigDecimal.movePointRight(I)Ljava/math/BigDecimal;");
 

@@ -8,8 +8,16 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.MonthDay;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
 import java.time.Period;
+import java.time.Year;
 import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.OptionalInt;
@@ -54,6 +62,14 @@ record ValueKind(boolean isPlain, boolean isMetered, boolean hasText, boolean ha
             Period.class,
             LocalDate.class,
             YearMonth.class,
+            LocalTime.class,
+            LocalDateTime.class,
+            OffsetTime.class,
+            OffsetDateTime.class,
+            ZonedDateTime.class,
+            ZoneOffset.class,
+            Year.class,
+            MonthDay.class,
             AccountId.class,
             Amount.class,
             Bytes.class,

@@ -2,7 +2,8 @@ package org.tallystick.internal.limiter;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.time.Instant;
+import java.time.temporal.ChronoField;
+import java.time.temporal.Temporal;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -47,11 +48,15 @@ public final class ValueText {
     private static void chargeConversion(Object value) {
         if (value instanceof BigDecimal || value instanceof BigInteger) {
             ExecutionLimiter.current().arithmetic(Sizes.digits(value));
-        } else if (value instanceof Instant || value instanceof Decimal) {
+        } else if (hasTime(value) || value instanceof Decimal) {
             ExecutionLimiter.current().compute(0);
         } else if (value instanceof StringBuilder) {
             ExecutionLimiter.current().scan(Sizes.shallow(value));
         }
+    }
+
+    private static boolean hasTime(Object value) {
+        return value instanceof Temporal time && time.isSupported(ChronoField.NANO_OF_SECOND);
     }
 
     /** For {@link String#valueOf(Object)}. */

@@ -76,9 +76,7 @@ final class AllowList {
         /** The first argument is a comparator's key extractor, so it must be a pure inline lambda. */
         KEY,
         /** The call must be in an {@code equals} method. */
-        IN_EQUALS,
-        /** The first argument must be a date or a month; JDKs round the difference between instants inconsistently. */
-        DATES
+        IN_EQUALS
     }
 
     /**

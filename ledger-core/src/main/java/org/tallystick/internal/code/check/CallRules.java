@@ -17,7 +17,6 @@ final class CallRules {
     private static final String EQUALS = AllowList.key("equals", "(Ljava/lang/Object;)Z");
     private static final Set<String> RECORD_METHODS =
             Set.of(MemberResolver.HASH_CODE, MemberResolver.TO_STRING, EQUALS);
-    private static final Set<String> DATES = Set.of("java/time/LocalDate", "java/time/YearMonth");
 
     private final CheckSite site;
     private final MemberResolver members;
@@ -110,11 +109,6 @@ final class CallRules {
             case IN_EQUALS -> {
                 if (!caller.equals(Purity.method(site.type().name(), EQUALS))) {
                     site.rejectMember(call.owner(), call.name());
-                }
-            }
-            case DATES -> {
-                if (!DATES.contains(call.firstArgument().type())) {
-                    site.reject(what + " of a non-date", Advice.insteadOf("java/time/Instant/until"));
                 }
             }
         }

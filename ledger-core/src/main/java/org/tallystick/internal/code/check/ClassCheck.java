@@ -81,7 +81,9 @@ final class ClassCheck extends ClassVisitor {
                     "a subtype of " + Problems.simpleName(supertype),
                     isException
                             ? "throw new ContractRevert(reason), with a record that implements Reason"
-                            : "use a record or a plain class that holds one; Java would call a subtype in its own way");
+                            : Advice.exactly(supertype + "/<subtype>")
+                                    .orElse(
+                                            "use a record or a plain class that holds one; Java would call a subtype in its own way"));
         }
     }
 

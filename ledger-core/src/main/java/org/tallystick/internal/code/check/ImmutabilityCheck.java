@@ -3,6 +3,7 @@ package org.tallystick.internal.code.check;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.nio.charset.Charset;
+import java.time.temporal.TemporalAdjuster;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collection;
@@ -166,6 +167,7 @@ public final class ImmutabilityCheck {
         return (listed.isPresent() && listed.get().traits().contains(Trait.IMMUTABLE))
                 || value instanceof Enum<?>
                 || value instanceof Charset
+                || value instanceof TemporalAdjuster // only the JDK implements it
                 || value instanceof Comparator<?>
                 || value.getClass() == Object.class;
     }

@@ -40,7 +40,7 @@ import org.tallystick.model.Bytes;
  */
 public final class JdkConformance {
     /** The digest of {@link #trace} on the verified versions. */
-    static final String DIGEST = "cf9499af536a9cc2";
+    static final String DIGEST = "cc0652ec35e97e36";
 
     private static final List<Integer> VERIFIED_VERSIONS = List.of(17, 21, 25);
     private static final Optional<String> PROBLEM = problemOf(Runtime.version().feature(), JdkConformance::trace);

@@ -4,14 +4,6 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.time.DayOfWeek;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.Month;
-import java.time.Period;
-import java.time.YearMonth;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -45,18 +37,7 @@ final class JdkBehaviour {
                     List.of(0, 1, -1, 2, 12, 29, 2024, Integer.MAX_VALUE, Integer.MIN_VALUE),
                     List.of(0L, 1L, -1L, 1_000_001L, -86_399L, 1L << 40, Long.MAX_VALUE, Long.MIN_VALUE),
                     List.of(true, false, 'a', '\u00df', '\ud83d', (byte) -7, (short) -300),
-                    List.of("", "a", " a\u00a0b\t", "banana", "\u0130\ud83d\ude00", "\ud83d"),
-                    List.of(Instant.EPOCH, Instant.MIN, Instant.MAX, Instant.ofEpochSecond(-1, 999_999_999)),
-                    List.of(Instant.ofEpochSecond(1_800_000_000, 500_001), Duration.ofSeconds(Long.MAX_VALUE)),
-                    List.of(Duration.ZERO, Duration.ofNanos(-1), Duration.ofMillis(90_061_001), Duration.ofDays(-400)),
-                    List.of(LocalDate.MIN, LocalDate.MAX, LocalDate.of(2024, 2, 29), LocalDate.of(-1, 1, 31)),
-                    List.of(
-                            YearMonth.of(2024, 2),
-                            YearMonth.of(-1, 12),
-                            YearMonth.of(10_000, 1),
-                            Period.of(1, -13, 31)),
-                    List.of(Month.FEBRUARY, Month.DECEMBER, DayOfWeek.SUNDAY, Period.ZERO),
-                    List.of(ChronoUnit.MILLIS, ChronoUnit.HOURS, ChronoUnit.DAYS, ChronoUnit.MONTHS, ChronoUnit.YEARS))
+                    List.of("", "a", " a\u00a0b\t", "banana", "\u0130\ud83d\ude00", "\ud83d"))
             .<Object>flatMap(List::stream)
             .toList();
 
@@ -66,7 +47,7 @@ final class JdkBehaviour {
     static SortedMap<String, String> results() throws ReflectiveOperationException {
         SortedMap<String, String> results = new TreeMap<>();
         for (var entry : AllowList.types().entrySet()) {
-            boolean takesValues = entry.getKey().matches("java/(time/\\w+|lang/(Math|String|Integer|Long|Short|Byte))");
+            boolean takesValues = entry.getKey().matches("java/lang/(Math|String|Integer|Long|Short|Byte)");
             if (!takesValues || entry.getValue().members().isEmpty()) {
                 continue;
             }

@@ -16,24 +16,17 @@ import org.tallystick.model.Bytes;
 @Tag("slow")
 class SameOnEveryJdkTest {
     @Test
-    void numbersTextsAndDatesGiveTheSameResults() throws Exception {
+    void numbersAndTextsGiveTheSameResults() throws Exception {
         String digests = JdkBehaviour.results().entrySet().stream()
                 .map(type -> type.getKey() + " " + digest(type.getValue()) + "\n")
                 .collect(Collectors.joining());
         assertThat(digests).isEqualTo("""
-                Byte 852615d7522c
-                DayOfWeek 376d08072e53
-                Duration 276c35f5131e
-                Instant e71cf73ce893
-                Integer 7ac8e3ec7346
-                LocalDate 525b7fda1215
-                Long c351064838c4
+                Byte e66ad50fc7e1
+                Integer 03013f3a0415
+                Long ea9967997004
                 Math 48fb13b96db5
-                Month 9252fab02c74
-                Period 4efa044bed67
-                Short f68d7d7a1395
-                String f2fe9d04a0f6
-                YearMonth dc3fb4e9a551
+                Short 3299d3cf0b36
+                String 6dd87ca7f33d
                 """);
     }
 

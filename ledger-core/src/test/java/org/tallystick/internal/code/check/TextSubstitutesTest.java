@@ -66,7 +66,7 @@ class TextSubstitutesTest {
     @Test
     void textMembersGiveJavasResults() throws Exception {
         compareAll("text");
-        test.verify(5, "3ea94a44329a");
+        test.verify(5, "c114dfa355be");
     }
 
     @Test

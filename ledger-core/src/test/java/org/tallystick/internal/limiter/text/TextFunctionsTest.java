@@ -8,6 +8,12 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.MonthDay;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Year;
 import java.time.YearMonth;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -125,9 +131,52 @@ class TextFunctionsTest {
                     () -> LocalDate.parse(date, DateTimeFormatter.ofPattern(pattern))
                             .format(DateTimeFormatter.ofPattern(pattern)),
                     () -> ContractDateFormatter.ofPattern(pattern)
-                            .format(ContractDateFormatter.parse(date, ContractDateFormatter.ofPattern(pattern))));
+                            .format(DateParsers.OfLocalDate.parse(date, ContractDateFormatter.ofPattern(pattern))));
         }
-        test.verify(0, "db0ca60d1139");
+        test.verify(0, "78b0ea6a1a4f");
+    }
+
+    @Test
+    void timesAreParsedAsInJava() {
+        for (int round = 0; round < Differential.rounds(3_000); round++) {
+            String year =
+                    part("2024", "0 7 -7 +7 -0 -0000 0000 +2024 12345 +12345 -999999999 +999999999 0000002024 ２ ");
+            String day = part("-02", "-12 -13 -00 -2") + part("-28", "-29 -30 -31 -00 -1");
+            String time = part("23", "00 24 25 1")
+                    + part(":59", ":00 :60 :5 ")
+                    + part("", ":00 :59 :60 : :00. :01.5 :00.123 :00.123456789 :00.1234567890 .5");
+            String offset =
+                    part("Z", "z +02:00 -00:00 +18:00 +18:01 -01:02:03 +01:60 +24:00 +0200 +02 -00 +2 +02: +02:0 ");
+            String local = year + day + part("T", "t _") + time;
+            test.compare(year, () -> Year.parse(year), () -> DateParsers.OfYear.parse(year));
+            test.compare(day, () -> MonthDay.parse("-" + day), () -> DateParsers.OfMonthDay.parse("-" + day));
+            test.compare(time, () -> LocalTime.parse(time), () -> DateParsers.OfLocalTime.parse(time));
+            test.compare(local, () -> LocalDateTime.parse(local), () -> DateParsers.OfLocalDateTime.parse(local));
+            test.compare(
+                    time + offset,
+                    () -> OffsetTime.parse(time + offset),
+                    () -> DateParsers.OfOffsetTime.parse(time + offset));
+            test.compare(
+                    local + offset,
+                    () -> OffsetDateTime.parse(local + offset),
+                    () -> DateParsers.OfOffsetDateTime.parse(local + offset));
+            String pattern = test.pick("HH:mm", "H:mm:ss", "HH:mm:ss.SSS", "HHmmssSSS", "Hmm", "HH");
+            String text = pattern.contains(":") ? time : time.replaceAll("[:.]", "");
+            test.compare(
+                    List.of(text, pattern),
+                    () -> LocalTime.parse(text, DateTimeFormatter.ofPattern(pattern)),
+                    () -> DateParsers.OfLocalTime.parse(text, ContractDateFormatter.ofPattern(pattern)));
+            String whole = "yyyy-MM-dd'T'" + pattern;
+            test.compare(
+                    List.of(local, whole),
+                    () -> LocalDateTime.parse(local, DateTimeFormatter.ofPattern(whole)),
+                    () -> DateParsers.OfLocalDateTime.parse(local, ContractDateFormatter.ofPattern(whole)));
+            test.compare(
+                    local,
+                    () -> LocalDateTime.parse(local, DateTimeFormatter.ISO_LOCAL_DATE_TIME),
+                    () -> DateParsers.OfLocalDateTime.parse(local, ContractDateFormatter.ISO_LOCAL_DATE_TIME));
+        }
+        test.verify(0, "5471bdaac73e");
     }
 
     private String part(String usual, String others) {

@@ -28,7 +28,7 @@ import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.model.Bytes;
 
 /**
- * Maps, sets, streams and string conversion in contract code. {@code CollectionIdioms.txt} has declarations, and then sections
+ * Maps, sets, streams, dates and string conversion in contract code. {@code CollectionIdioms.txt} has declarations, and then sections
  * with a method body on each line, after the expected result or error if plain Java does not give it.
  */
 @Tag("slow")

@@ -19,6 +19,8 @@ class UnspecifiedResultsTest {
             true  | String.format(Locale.ROOT, "%n")
             true  | text.formatted(1000)
             true  | System.lineSeparator()
+            true  | java.time.Instant.EPOCH.until(java.time.Instant.MAX, java.time.temporal.ChronoUnit.MILLIS)
+            true  | java.time.temporal.ChronoUnit.MILLIS.between(java.time.Instant.EPOCH, java.time.Instant.MAX)
             false | text.toLowerCase(Locale.ROOT).toUpperCase(Locale.ROOT).getBytes(java.nio.charset.StandardCharsets.UTF_8)
             """)
     void findsTheUseOfADefault(boolean isFound, String expression) {
