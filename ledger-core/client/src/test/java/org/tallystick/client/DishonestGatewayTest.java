@@ -7,7 +7,6 @@ import static org.tallystick.fixtures.Town.FAMILY;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.awaitility.Awaitility;
@@ -45,8 +44,7 @@ class DishonestGatewayTest extends RemoteFixture {
     }
 
     private RemoteLedger connectToBoth() {
-        return keep(
-                builder(liar.uri(), second.uri()).timeout(Duration.ofSeconds(3)).connect());
+        return connectWithTimeout(Duration.ofSeconds(3), liar.uri(), second.uri());
     }
 
     private Subscription subscribe(RemoteLedger client) {
@@ -174,11 +172,7 @@ class DishonestGatewayTest extends RemoteFixture {
 
     @Test
     void aForgedPositionEndsASubscriptionInsteadOfStallingIt() throws InterruptedException {
-        RemoteLedger.Builder builder = builder(liar.uri(), second.uri()).timeout(Duration.ofMillis(500));
-        RemoteLedger client = keep(Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .ignoreExceptions()
-                .until(builder::connect, Objects::nonNull));
+        RemoteLedger client = connectWithTimeout(Duration.ofMillis(500), liar.uri(), second.uri());
         liar.on("", request -> {});
         Subscription forged =
                 client.subscribe(Grants.Given.class, ChainCursor.after(FALSE_HEIGHT, Hash.ZERO), event -> {});
@@ -199,8 +193,7 @@ class DishonestGatewayTest extends RemoteFixture {
     @Test
     void oneRefusalDoesNotEndASubscriptionDuringAnOutageOfTheOthers() throws Exception {
         FaultyProxy honest = proxy(second);
-        RemoteLedger client = keep(
-                builder(liar.uri(), honest.uri()).timeout(Duration.ofSeconds(1)).connect());
+        RemoteLedger client = connectWithTimeout(Duration.ofSeconds(1), liar.uri(), honest.uri());
         liar.on("receipts", request -> request.respond(409, Bytes.utf8("{\"reason\":\"LOST_HISTORY\"}")));
         honest.on("receipts", request -> {});
         Subscription subscription = subscribe(client);

@@ -224,8 +224,7 @@ class RemoteCallsTest extends RemoteFixture {
         RemoteLedger patient = connect(first.uri());
         patient.latestBlock().join(); // loads the classes, so that the short timeout below is enough
         URI address = first.uri();
-        RemoteLedger client =
-                keep(builder(address).timeout(Duration.ofSeconds(2)).connect());
+        RemoteLedger client = connectWithTimeout(Duration.ofSeconds(2), address);
         first.close();
 
         assertThat(client.account(FAMILY)

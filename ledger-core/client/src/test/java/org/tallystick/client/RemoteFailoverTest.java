@@ -58,8 +58,7 @@ class RemoteFailoverTest extends RemoteFixture {
         openPublic();
         HttpGateway lagging = openAnother(genesis -> genesis); // the same genesis, and no blocks
         FaultyProxy proxy = warmProxy();
-        RemoteLedger client =
-                keep(builder(proxy.uri()).timeout(Duration.ofSeconds(3)).connect());
+        RemoteLedger client = connectWithTimeout(Duration.ofSeconds(3), proxy.uri());
         client.account(FAMILY).call(grant(1)).join();
 
         proxy.target = lagging.uri();

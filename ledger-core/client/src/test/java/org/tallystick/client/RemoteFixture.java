@@ -8,9 +8,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.LongStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -77,6 +79,15 @@ abstract class RemoteFixture {
 
     RemoteLedger connect(URI... gateways) {
         return keep(builder(gateways).connect());
+    }
+
+    /** Connects again if a busy machine misses the short timeout. */
+    RemoteLedger connectWithTimeout(Duration timeout, URI... gateways) {
+        return keep(Awaitility.await()
+                .pollInSameThread()
+                .atMost(Duration.ofMinutes(1))
+                .ignoreException(GatewayException.class)
+                .until(builder(gateways).timeout(timeout)::connect, Objects::nonNull));
     }
 
     static Grants.Give grant(long order) {

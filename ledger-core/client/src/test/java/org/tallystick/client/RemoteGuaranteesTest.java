@@ -115,9 +115,7 @@ class RemoteGuaranteesTest extends RemoteFixture {
                 });
             });
             List<Long> before = executed(node);
-            SubmitResult alone = keep(builder(liar.uri())
-                            .timeout(Duration.ofSeconds(3))
-                            .connect())
+            SubmitResult alone = connectWithTimeout(Duration.ofSeconds(3), liar.uri())
                     .account(FAMILY)
                     .withValidity(Duration.ofSeconds(1))
                     .callForOutcome(grant(9))
@@ -285,8 +283,7 @@ class RemoteGuaranteesTest extends RemoteFixture {
     void aQuietSubscriptionKeepsItsPositionWhileTheOnlyGatewayCatchesUp() throws IOException {
         openPublic();
         FaultyProxy proxy = proxy(first);
-        RemoteLedger client =
-                keep(builder(proxy.uri()).timeout(Duration.ofSeconds(3)).connect());
+        RemoteLedger client = connectWithTimeout(Duration.ofSeconds(3), proxy.uri());
         EventSubscription quiet = keep(client.subscribe(Grants.Given.class, ChainCursor.START, event -> {}));
         node.account(FAMILY).callForOutcome(new Grants.Withdraw(1)).join();
         ChainCursor reached = ChainCursor.after(node.head());
@@ -327,8 +324,7 @@ class RemoteGuaranteesTest extends RemoteFixture {
             assertThat(again).isInstanceOf(SubmitResult.Indeterminate.class);
             assertThat(again.refusal().map(Rejection::reason)).contains(Rejection.Reason.SEQUENCE_USED);
         });
-        RemoteLedger disconnected =
-                keep(builder(first.uri()).timeout(Duration.ofSeconds(5)).connect());
+        RemoteLedger disconnected = connectWithTimeout(Duration.ofSeconds(5), first.uri());
         first.close();
         assertThat(disconnected.submitForOutcome(transaction).join()).isInstanceOf(SubmitResult.Indeterminate.class);
     }
@@ -372,8 +368,7 @@ class RemoteGuaranteesTest extends RemoteFixture {
         RemoteLedger stale = keep(builder(first.uri()).allowStaleReads().connect());
         RemoteLedger preferring =
                 keep(builder(first.uri(), second.uri()).allowStaleReads().connect());
-        RemoteLedger strict =
-                keep(builder(first.uri()).timeout(Duration.ofSeconds(3)).connect());
+        RemoteLedger strict = connectWithTimeout(Duration.ofSeconds(3), first.uri());
 
         node.account(FAMILY).call(grant(0)).join();
 
