@@ -98,6 +98,22 @@ class HarnessTracesTest {
         }
     }
 
+    /** Calls the shop, and tries to hide its revert or failure. */
+    public static final class ShopClient extends RecordContract {
+        public record Forward(String fault) implements Call<Void> {}
+
+        public ShopClient() {
+            super("client", 1);
+            voidCall(Forward.class, (forward, context) -> {
+                try {
+                    context.call(new Shop.Buy(forward.fault())); // client
+                } catch (ContractRevert | RuntimeException e) {
+                    throw new ContractRevert("something else");
+                }
+            });
+        }
+    }
+
     /** Returns the marks of the lines above the harness's own frame. */
     private static List<String> marksOf(Class<? extends Throwable> type, ThrowingCallable call) throws IOException {
         Throwable thrown = catchThrowable(call);
@@ -109,7 +125,7 @@ class HarnessTracesTest {
                 .toList();
         assertThat(top)
                 .allSatisfy(frame -> assertThat(frame.toString())
-                        .startsWith(Shop.class.getName())
+                        .startsWith(HarnessTracesTest.class.getName() + "$")
                         .contains("(HarnessTracesTest.java:"));
         assertThat(frames.get(top.size() + 1).getClassName()).isEqualTo(HarnessTracesTest.class.getName());
         return top.stream()
@@ -144,6 +160,15 @@ class HarnessTracesTest {
                 .startsWith(fault);
         assertThat(marksOf(RuntimeException.class, () -> harness.query(new Shop.Ask(fault))))
                 .startsWith(fault);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"reason", "amount", "jdk"})
+    void theLinesOfACalleePrecedeThoseOfItsCaller(String fault) throws IOException {
+        ContractTestHarness both = new ContractTestHarness(shop, new ShopClient());
+
+        assertThat(marksOf(Exception.class, () -> both.call(alice, new ShopClient.Forward(fault))))
+                .containsExactly(fault, "caller", "client");
     }
 
     @Test
@@ -200,7 +225,8 @@ class HarnessTracesTest {
 
     @Test
     void aRevertOutsideTheHarnessHasNoStackTrace() {
-        catchThrowable(() -> harness.call(alice, new Shop.Buy("reason")));
+        assertThat(catchThrowable(() -> harness.call(alice, new Shop.Buy("reason"))))
+                .isNotNull();
 
         assertThat(new ContractRevert("closed").inCall(1).getStackTrace()).isEmpty();
     }
