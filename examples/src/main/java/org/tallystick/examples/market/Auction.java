@@ -79,7 +79,7 @@ public final class Auction extends RecordContract {
         require(isEnough, new BidTooLow(minimum));
         if (lot.highest().isPresent()) {
             HighestBid outbid = lot.highest().get();
-            pay(context, outbid.price(), outbid.bidder());
+            context.call(outbid.price().transferTo(outbid.bidder()));
         }
         context.call(new TokenContract.TransferFrom(price.asset(), context.sender(), context.self(), price.amount()));
         HighestBid highest = new HighestBid(context.sender(), price);
@@ -101,12 +101,8 @@ public final class Auction extends RecordContract {
         AccountId nextOwner = lot.highest().map(HighestBid::bidder).orElse(lot.seller());
         context.call(new ItemRegistry.Transfer(offer.item(), context.self(), nextOwner));
         if (lot.highest().isPresent()) {
-            pay(context, lot.highest().get().price(), lot.seller());
+            context.call(lot.highest().get().price().transferTo(lot.seller()));
         }
-    }
-
-    private static void pay(CallContext context, Price price, AccountId to) throws ContractRevert {
-        context.call(new TokenContract.Transfer(price.asset(), to, price.amount()));
     }
 
     private Lot find(StateReader state, long lot) throws ContractRevert {

@@ -1,10 +1,12 @@
 package org.tallystick.examples.market;
 
 import java.time.Instant;
+import java.util.Optional;
 import org.tallystick.contract.AllowedWhilePaused;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
@@ -24,6 +26,9 @@ public final class Escrow extends RecordContract {
     @AllowedWhilePaused
     public record Refund(long trade) implements Call<Void> {}
 
+    /** Returns a trade, whose terms the seller checks before it delivers; empty unless it is open. */
+    public record TradeOf(long trade) implements Query<Optional<Trade>> {}
+
     /** A trade that is paid, but neither delivered nor refunded. */
     public record Trade(AccountId buyer, AccountId seller, long item, Price price, Instant deadline) {}
 
@@ -36,6 +41,7 @@ public final class Escrow extends RecordContract {
         call(Buy.class, this::buy);
         voidCall(Deliver.class, this::deliver);
         voidCall(Refund.class, this::refund);
+        query(TradeOf.class, (query, state) -> trades.get(state, query.trade()));
     }
 
     private long buy(Buy call, CallContext context) throws ContractRevert {
@@ -52,15 +58,13 @@ public final class Escrow extends RecordContract {
         require(context.sender().equals(trade.seller()), new NotSeller());
         require(context.timestamp().isBefore(trade.deadline()), new TooLate());
         context.call(new ItemRegistry.Transfer(trade.item(), trade.seller(), trade.buyer()));
-        Price price = trade.price();
-        context.call(new TokenContract.Transfer(price.asset(), trade.seller(), price.amount()));
+        context.call(trade.price().transferTo(trade.seller()));
     }
 
     private void refund(Refund call, CallContext context) throws ContractRevert {
         Trade trade = close(context, call.trade());
         require(!context.timestamp().isBefore(trade.deadline()), new TooEarly());
-        Price price = trade.price();
-        context.call(new TokenContract.Transfer(price.asset(), trade.buyer(), price.amount()));
+        context.call(trade.price().transferTo(trade.buyer()));
     }
 
     private Trade close(CallContext context, long number) throws ContractRevert {
