@@ -113,6 +113,8 @@ module org.tallystick.core {
     exports org.tallystick.internal.lifecycle to
             org.tallystick.cli;
     exports org.tallystick.internal.mempool to
+            org.tallystick.client,
+            org.tallystick.gateway,
             org.tallystick.testkit;
     exports org.tallystick.internal.merkle to
             org.tallystick.anchor,

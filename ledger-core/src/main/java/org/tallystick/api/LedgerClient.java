@@ -71,6 +71,10 @@ public interface LedgerClient extends AutoCloseable {
     /**
      * Submits a signed transaction. Idempotent: a transaction is executed at most once, however often it is submitted.
      *
+     * <p>It may have been submitted before, so a refusal is {@link SubmitResult.Rejected} only if the transaction is invalid on
+     * every node, or final blocks show that it cannot run. Any other is {@link SubmitResult.Indeterminate}, with the reason in
+     * {@link SubmitResult#refusal()}. If that is {@linkplain Rejection#isTransient transient}, submit the same transaction later.
+     *
      * @return the receipt, once the transaction is final and has succeeded; otherwise fails as {@link AccountClient#call} does
      */
     default CompletableFuture<Receipt> submit(SignedTransaction transaction) {

@@ -14,8 +14,7 @@ public sealed interface SubmitResult {
     record Final(Receipt receipt) implements SubmitResult {}
 
     /**
-     * This submission will never make the transaction run: it was not sent, or a trusted node rejected it and did not forward
-     * it. If the application has submitted the same signed transaction before, that submission may still take effect.
+     * The transaction has not run, and never will. The call can safely be made again.
      */
     record Rejected(Rejection rejection) implements SubmitResult {
         @Override
@@ -34,7 +33,7 @@ public sealed interface SubmitResult {
      * @param transactionId the transaction id
      * @param reason why the outcome is unknown
      * @param refusal present if the transaction was refused, but that does not decide its outcome: an untrusted gateway can
-     *     still submit it, or the node lacks the blocks in which it may have run
+     *     still submit it, or it was {@linkplain LedgerClient#submit submitted already signed}, and so may have reached a node before
      */
     record Indeterminate(Hash transactionId, String reason, Optional<Rejection> refusal) implements SubmitResult {
         /** Creates a result without a refusal. */

@@ -144,7 +144,7 @@ public final class RemoteLedger implements LedgerClient {
      * {@inheritDoc}
      *
      * <p>Once a node may have the transaction, the client resends it until it has a receipt, a proof that another transaction has
-     * its sequence number, or has expired. If no gateway can be reached, or an untrusted one refuses it,
+     * its sequence number, or has expired. If no gateway can be reached, or an untrusted one refuses it for any reason,
      * the result is indeterminate, with the {@linkplain SubmitResult#refusal reason}.
      */
     @Override

@@ -53,6 +53,9 @@ final class RemoteProofs {
     /** The highest block that the client has verified. No proof of state may be older. */
     private final AtomicLong provenHeight = new AtomicLong();
 
+    /** The latest timestamp of a block that the client has verified, or that a trusted gateway has sent with a receipt. */
+    private final AtomicLong provenTime = new AtomicLong();
+
     private volatile LightClient advanced;
     private volatile boolean hasAskedAll;
 
@@ -173,6 +176,7 @@ final class RemoteProofs {
         VerificationResult verdict = proof.isPresent() ? client.verify(proof.get()) : null;
         if (verdict instanceof Verified verified) {
             provenHeight.accumulateAndGet(verified.proof().attested().height(), Math::max);
+            onFinalBlockAt(verified.proof().attested().timestamp());
             if (isOutdatedBy(verified.checkpoint())) {
                 var unused = updateCheckpoint();
             }
@@ -192,6 +196,15 @@ final class RemoteProofs {
                                 .plus(trust.period().dividedBy(RENEWAL_DIVISOR))
                                 .isBefore(newer.trust().orElseThrow().since()))
                         .isPresent();
+    }
+
+    /** Records the timestamp, in Unix milliseconds, of a block that is certainly final. */
+    void onFinalBlockAt(long timestamp) {
+        provenTime.accumulateAndGet(timestamp, Math::max);
+    }
+
+    long provenTime() {
+        return provenTime.get();
     }
 
     LightClient lightClient() {
@@ -347,6 +360,7 @@ final class RemoteProofs {
     private void advanceTo(Verified verified) {
         advanced = advanced.movedTo(verified.checkpoint());
         provenHeight.accumulateAndGet(verified.checkpoint().height(), Math::max);
+        onFinalBlockAt(verified.proof().attested().timestamp());
     }
 
     /** Blocks only for a proof that starts thousands of epochs after the trusted one. */

@@ -19,6 +19,7 @@ import org.tallystick.client.GatewayPool.IfStale;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Attachment;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.mempool.Refusals;
 import org.tallystick.internal.query.AccountLanes;
 import org.tallystick.internal.query.FeePolicy;
 import org.tallystick.internal.query.RetryDelays;
@@ -97,6 +98,11 @@ final class RemoteSigningBackend implements SigningBackend {
     @Override
     public long networkTime() {
         return now();
+    }
+
+    @Override
+    public long provenTime() {
+        return proofs.provenTime();
     }
 
     @Override
@@ -227,19 +233,7 @@ final class RemoteSigningBackend implements SigningBackend {
                         ? submit(transaction, Optional.empty())
                         : notSubmitted(beforeSigning(failure).getCause()))
                 .thenCompose(result -> result)
-                .thenApply(result -> unknownIfUnasked(transaction, result));
-    }
-
-    /** The application may have submitted it before, and no node has been asked. */
-    private static SubmitResult unknownIfUnasked(SignedTransaction transaction, SubmitResult result) {
-        return result instanceof SubmitResult.Rejected rejected
-                        && rejected.rejection().reason() == Rejection.Reason.NOT_RUNNING
-                ? new SubmitResult.Indeterminate(
-                        TransactionCodec.id(transaction.body()),
-                        "if it was submitted before, it may have run: "
-                                + rejected.rejection().message(),
-                        result.refusal())
-                : result;
+                .thenApply(result -> Refusals.ofSigned(transaction.body(), result));
     }
 
     private static CompletableFuture<SubmitResult> notSubmitted(Throwable failure) {

@@ -14,6 +14,7 @@ import org.tallystick.client.GatewayPool.IfStale;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.internal.mempool.Refusals;
 import org.tallystick.internal.remote.WireCodec;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -124,6 +125,8 @@ final class RemoteSubmission {
                 throw AttemptFailure.invalid("the receipt is for a block that the node does not have");
             } else if (verifier.isPresent()) {
                 proofs.verifyReceipt(verifier.get(), answer.proof());
+            } else {
+                proofs.onFinalBlockAt(context.envelope().head().timestamp().toEpochMilli());
             }
         } else if (isConflict(reported)) {
             session.pool().failOverFrom(context.gateway()); // if it is false, the next attempt must go elsewhere
@@ -141,9 +144,15 @@ final class RemoteSubmission {
         return answer.refusal().filter(refusal -> refusal.reason() == reason).isPresent();
     }
 
+    /** Whether the node cannot tell if the transaction is in one of the past blocks. */
+    private static boolean mayHaveRun(SubmitResult answer) {
+        return answer instanceof SubmitResult.Indeterminate
+                && answer.refusal().filter(Refusals::isAboutThePast).isPresent();
+    }
+
     private void onAnswer(SubmitResult answer) {
         mayBePending = mayBePending || answer instanceof SubmitResult.Dropped;
-        if (answer instanceof SubmitResult.Final || (answer instanceof SubmitResult.Indeterminate && !isCall())) {
+        if (answer instanceof SubmitResult.Final || (mayHaveRun(answer) && !isCall())) {
             result.complete(answer);
         } else if (isConflict(answer) && (mayBePending || isCall())) {
             mayBePending = true; // whatever a gateway says next, it has had the transaction

@@ -328,8 +328,9 @@ abstract class LedgerClientContract {
                 .cause()
                 .isInstanceOfSatisfying(
                         SubmitException.class,
-                        failure -> assertThat(failure.result()).isInstanceOf(resultOfARefusal()));
-        assertThat(client.submitForOutcome(unknown).join()).isInstanceOf(resultOfARefusal());
+                        failure -> assertThat(failure.result()).isInstanceOf(SubmitResult.Indeterminate.class));
+        assertThat(client.submitForOutcome(unknown).join().refusal().map(Rejection::reason))
+                .contains(Rejection.Reason.UNKNOWN_CONTRACT);
     }
 
     Class<? extends SubmitResult> resultOfARefusal() {

@@ -10,9 +10,14 @@ import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpHeaders;
 import java.security.cert.CertificateException;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -330,6 +335,116 @@ class RemoteGuaranteesTest extends RemoteFixture {
     }
 
     @Test
+    void aTransactionThatHasRunThroughAnotherNodeIsNotRejected() {
+        Ledger cutOff = openClusterAndCutOffOneNode();
+        ContractCodec codec = new Grants().codec();
+        SignedTransaction transaction = node.account(FAMILY)
+                .signTransaction(codec.id(), codec.encode(grant(0)))
+                .join();
+        node.submit(transaction).join();
+        cutOff.account(FAMILY)
+                .withValidity(Duration.ofMinutes(10))
+                .call(grant(1)); // stays pending, with the same number
+
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> cutOff.check(transaction).isPresent());
+
+        assertThat(List.of(cutOff.submitForOutcome(transaction), cutOff.relayForOutcome(transaction, "client")))
+                .allSatisfy(again -> {
+                    assertThat(again.join()).isInstanceOf(SubmitResult.Indeterminate.class);
+                    assertThat(again.join().refusal().map(Rejection::reason)).contains(Rejection.Reason.SEQUENCE_TAKEN);
+                });
+    }
+
+    @Test
+    void theRefusalOfATrustedGatewaySaysNothingAboutAnEarlierSubmission() throws IOException {
+        openPublic();
+        ContractCodec codec = new Grants().codec();
+        SignedTransaction transaction = node.account(FAMILY)
+                .withValidity(Duration.ofMinutes(10))
+                .signTransaction(codec.id(), codec.encode(grant(0)))
+                .join();
+        Receipt receipt = node.submit(transaction).join();
+        FaultyProxy proxy = proxy(first);
+        RemoteLedger trusting = keep(builder(proxy.uri()).trustGateways().connect());
+
+        for (Rejection.Reason reason :
+                List.of(Rejection.Reason.BUSY, Rejection.Reason.QUOTA_EXCEEDED, Rejection.Reason.WRONG_SIGNERS)) {
+            Rejection refusal = new Rejection(reason, "for the test");
+            proxy.on("transactions", request -> refuse(request, new SubmitResult.Rejected(refusal)));
+            SubmitResult again = trusting.submitForOutcome(transaction).join();
+            assertThat(again).isInstanceOf(SubmitResult.Indeterminate.class);
+            assertThat(again.refusal()).contains(refusal);
+        }
+
+        AtomicInteger attempts = new AtomicInteger();
+        Optional<Rejection> busy = Optional.of(new Rejection(Rejection.Reason.BUSY, "for the test"));
+        proxy.on("transactions", request -> {
+            switch (attempts.getAndIncrement()) {
+                case 0 -> request.respond(502, Bytes.EMPTY);
+                case 1 -> refuse(request, new SubmitResult.Indeterminate(receipt.transactionId(), "busy", busy));
+                default -> request.pass();
+            }
+        });
+        assertThat(trusting.submit(transaction).join())
+                .as("after a lost response, the client resends to a busy node")
+                .isEqualTo(receipt);
+    }
+
+    private void refuse(FaultyProxy.ProxiedRequest request, SubmitResult result) throws IOException {
+        lie(request, node.head(), out -> WireCodec.write(result, out));
+    }
+
+    @Test
+    void aFastClockDoesNotLetAGatewayReorderALogOnAnIdleLedger() throws Exception {
+        first.publicScope("");
+        open(Town.node(directory, genesis -> genesis.contract(LogContract.ID, 1)));
+        FaultyProxy liar = proxy(first);
+        AdjustableClock clock = new AdjustableClock();
+        RemoteLedger client = keep(builder(liar.uri()).clock(clock).connect());
+        String lane = "lanes/" + Town.id(FAMILY) + "/0";
+        liar.once(lane, request -> request.forge(out -> WireCodec.write(new WireCodec.LanePosition(0, 1), out)));
+        CompletableFuture<Bytes> withheld = new CompletableFuture<>();
+        liar.once("transactions", request -> {
+            withheld.complete(request.body());
+            refuse(request, new SubmitResult.Rejected(new Rejection(Rejection.Reason.NOT_ADMITTED, "a lie")));
+        });
+        AccountClient account = client.account(FAMILY);
+        assertThatThrownBy(client.log("l")
+                        .as(account.withValidity(Duration.ofSeconds(10)))
+                        .append("first")::join)
+                .hasMessageContaining("a lie");
+
+        clock.ahead = Duration.ofMinutes(5);
+        client.log("l").as(account).append("second").join();
+
+        SignedTransaction late = TransactionCodec.decode(withheld.join());
+        assertThat(late.body().sequence()).isOne();
+        assertThat(node.submitForOutcome(late).join()).isInstanceOf(SubmitResult.Rejected.class);
+        assertThat(node.query(new LogContract.SizeOf("l")).join()).isOne();
+    }
+
+    private static final class AdjustableClock extends Clock {
+        volatile Duration ahead = Duration.ZERO;
+
+        @Override
+        public Instant instant() {
+            return Instant.now().plus(ahead);
+        }
+
+        @Override
+        public ZoneId getZone() {
+            return ZoneOffset.UTC;
+        }
+
+        @Override
+        public Clock withZone(ZoneId zone) {
+            throw new UnsupportedOperationException();
+        }
+    }
+
+    @Test
     void aNewClientDoesNotAcceptAReplayedProof() throws IOException {
         openPublic();
         Town.call(node, grant(0));
@@ -351,8 +466,8 @@ class RemoteGuaranteesTest extends RemoteFixture {
                 .isEqualTo(node.head().hash());
     }
 
-    @Test
-    void readsLeaveANodeThatIsCutOff() {
+    /** Returns the node behind the first gateway, which has no peers. */
+    private Ledger openClusterAndCutOffOneNode() {
         LocalCluster cluster = keep(LocalCluster.in(directory.resolve("cluster"))
                 .validators(4)
                 .contract(new Grants())
@@ -364,6 +479,12 @@ class RemoteGuaranteesTest extends RemoteFixture {
         cluster.start(2);
         cluster.awaitRunning(0, 1, 2);
         assertThat(cutOff.health().isRunning()).isFalse();
+        return cutOff;
+    }
+
+    @Test
+    void readsLeaveANodeThatIsCutOff() {
+        Ledger cutOff = openClusterAndCutOffOneNode();
         RemoteLedger reader = connect(first.uri(), second.uri());
         RemoteLedger stale = keep(builder(first.uri()).allowStaleReads().connect());
         RemoteLedger preferring =

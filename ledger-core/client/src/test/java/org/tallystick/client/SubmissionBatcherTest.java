@@ -123,11 +123,8 @@ class SubmissionBatcherTest extends RemoteFixture {
         List<CompletableFuture<Optional<Reply>>> replies = offerTogether(encode(List.of(behindGap, ready, invalid)));
 
         assertThat(resultOf(replies.get(1), ready)).isInstanceOf(SubmitResult.Final.class);
-        assertThat(resultOf(replies.get(2), invalid))
-                .isInstanceOfSatisfying(
-                        SubmitResult.Rejected.class,
-                        rejected -> assertThat(rejected.rejection().reason())
-                                .isEqualTo(Rejection.Reason.SEQUENCE_TOO_HIGH));
+        assertThat(resultOf(replies.get(2), invalid).refusal().map(Rejection::reason))
+                .contains(Rejection.Reason.SEQUENCE_TOO_HIGH);
         assertThat(replies.get(0)).isNotDone();
         node.submitForOutcome(signed(1, 0)).join();
         assertThat(resultOf(replies.get(0), behindGap)).isInstanceOf(SubmitResult.Final.class);

@@ -1,7 +1,6 @@
 package org.tallystick.internal.mempool;
 
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.tallystick.api.Rejection;
@@ -27,9 +26,6 @@ public record SubmissionTracker(
         PendingSubmissions submissions,
         RejectionMeter rejections,
         BooleanSupplier isInSync) {
-    private static final Set<Reason> INVALID_ANYWHERE =
-            Set.of(Reason.MALFORMED, Reason.WRONG_CHAIN, Reason.BAD_SIGNATURE);
-
     /** Registers a submission, so that its future completes with the outcome. Returns false if too many are in flight. */
     boolean register(Submission submission, Hash id) {
         boolean isOwnReserved = VerificationBacklogs.isOwnReserved(submission.source());
@@ -49,7 +45,8 @@ public record SubmissionTracker(
      * and one that may be final is indeterminate.
      */
     void reject(Submission submission, Hash id, Rejection rejection) {
-        Optional<Receipt> receipt = isAboutThePast(rejection) ? chain.reader().receipt(id) : Optional.empty();
+        Optional<Receipt> receipt =
+                Refusals.isAboutThePast(rejection) ? chain.reader().receipt(id) : Optional.empty();
         if (receipt.isPresent()) {
             submissions.complete(receipt.get());
             return;
@@ -57,41 +54,30 @@ public record SubmissionTracker(
         submissions.reject(id, submission.future(), refusal(submission.body(), rejection));
     }
 
-    /** Counts a rejection, and returns it as indeterminate if the transaction may have run. May read the store. */
+    /** Counts a rejection. Returns one {@linkplain Refusals#isAboutThePast about the past} only with proof. May read the store. */
     SubmitResult refusal(Transaction body, Rejection rejection) {
         rejections.count(rejection.reason());
-        return doubtAbout(body, rejection)
-                .<SubmitResult>map(doubt -> new SubmitResult.Indeterminate(
-                        TransactionCodec.id(body),
-                        "it was refused, " + rejection.reason() + ": " + rejection.message()
-                                + ". If it was submitted before, it may have run: " + doubt,
-                        Optional.of(rejection)))
+        Optional<String> doubt = Refusals.isAboutThePast(rejection) ? doubtAbout(body) : Optional.empty();
+        return doubt.map(why ->
+                        Refusals.undecided(body, rejection, "If it was submitted before, it may have run: " + why))
                 .orElseGet(() -> new SubmitResult.Rejected(rejection));
     }
 
-    /** Whether a rejection is what the resubmission of a final transaction normally gets. */
-    private static boolean isAboutThePast(Rejection rejection) {
-        return rejection.reason() == Reason.SEQUENCE_USED || rejection.reason() == Reason.EXPIRED;
-    }
-
-    /** Returns why this node cannot rule out that a transaction without a receipt has run. */
-    private Optional<String> doubtAbout(Transaction body, Rejection rejection) {
-        if (rejection.isTransient() || INVALID_ANYWHERE.contains(rejection.reason())) {
-            return Optional.empty();
-        } else if (!isInSync.getAsBoolean()) {
+    /** Returns why the final blocks of this node do not show that a transaction has not run, and no longer can. */
+    private Optional<String> doubtAbout(Transaction body) {
+        if (!isInSync.getAsBoolean()) {
             return Optional.of("this node is not in sync");
         }
         try (ChainView view = chain.view()) {
             if (AccountValidator.nextSequence(view::state, body.sender(), body.lane()) <= body.sequence()) {
-                boolean mayBeBehind = rejection.reason() == Reason.EXPIRED
-                        && view.head().header().timestamp() <= body.validUntil();
-                return mayBeBehind ? Optional.of("this node knows no final block after its expiry") : Optional.empty();
+                return view.head().header().timestamp() <= body.validUntil()
+                        ? Optional.of("this node knows no final block after its expiry")
+                        : Optional.empty();
+            } else if (chain.reader().receipt(TransactionCodec.id(body)).isPresent()) {
+                return Optional.of("it has become final meanwhile");
             }
         } catch (StorageException e) {
             return Optional.of("this node cannot read its store");
-        }
-        if (!isAboutThePast(rejection)) {
-            return Optional.of("its sequence number is used");
         }
         long retainedFrom = chain.retainedFrom();
         return retainedFrom <= 1

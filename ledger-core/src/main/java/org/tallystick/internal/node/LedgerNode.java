@@ -33,6 +33,7 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.engine.ReadBarriers;
 import org.tallystick.internal.mempool.LocallySigned;
+import org.tallystick.internal.mempool.Refusals;
 import org.tallystick.internal.query.AccountLanes;
 import org.tallystick.internal.query.FeePolicy;
 import org.tallystick.internal.query.NodeSigningBackend;
@@ -96,8 +97,9 @@ final class LedgerNode implements Ledger {
             return CompletableFuture.failedFuture(new LedgerClosedException());
         }
         if (supervisor.standby().isOn()) {
+            Rejection refusal = new Rejection(Rejection.Reason.NOT_RUNNING, Standby.MESSAGE);
             return CompletableFuture.completedFuture(
-                    new SubmitResult.Rejected(new Rejection(Rejection.Reason.NOT_RUNNING, Standby.MESSAGE)));
+                    Refusals.ofSigned(transaction.body(), new SubmitResult.Rejected(refusal)));
         }
         NodeParts parts = parts();
         // If the node has stopped for lack of consent to contract code, its own governor's approval resumes it.
@@ -121,7 +123,9 @@ final class LedgerNode implements Ledger {
     private CompletableFuture<SubmitResult> submitTo(
             NodeParts parts, SignedTransaction transaction, Optional<String> client) {
         Optional<LocallySigned> signedHere = client.isEmpty() ? lanes.signedAt(transaction.body()) : Optional.empty();
-        CompletableFuture<SubmitResult> pending = parts.admission().submit(transaction, client, signedHere);
+        CompletableFuture<SubmitResult> pending = parts.admission()
+                .submit(transaction, client, signedHere)
+                .thenApply(result -> Refusals.ofSigned(transaction.body(), result));
         BiConsumer<CompletableFuture<SubmitResult>, RuntimeException> onShutdown =
                 (response, reason) -> response.complete(
                         new SubmitResult.Indeterminate(TransactionCodec.id(transaction.body()), reason.getMessage()));

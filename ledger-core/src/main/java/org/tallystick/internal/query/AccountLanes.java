@@ -263,7 +263,7 @@ public final class AccountLanes {
             } else if (!slot.taken.isDone()) {
                 if (slot.pin.isEmpty()
                         || next >= slot.pin.get().minSequence()
-                        || slot.pin.get().hasExpired(now())) {
+                        || slot.pin.get().hasExpired(backend.provenTime())) {
                     slot.sequence = next;
                     slot.taken.complete(slot);
                 }

@@ -51,6 +51,11 @@ public record NodeSigningBackend(Ledger ledger, Supplier<LedgerClock> clock) imp
     }
 
     @Override
+    public long provenTime() {
+        return ledger.head().timestamp().toEpochMilli();
+    }
+
+    @Override
     public int maxLanesInUse() {
         return Integer.MAX_VALUE;
     }
@@ -75,7 +80,7 @@ public record NodeSigningBackend(Ledger ledger, Supplier<LedgerClock> clock) imp
         return ledger.attachments().deposit(sender, attachment);
     }
 
-    /** The node cannot know that the transaction is new, and so has not run in blocks that it lacks. */
+    /** The node cannot know that the transaction is new, so that its refusal decides the outcome. */
     @Override
     public CompletableFuture<SubmitResult> submit(SignedTransaction transaction) {
         CompletableFuture<SubmitResult> submitted = ledger.submitForOutcome(transaction);

@@ -29,6 +29,9 @@ public interface SigningBackend {
     /** Returns the time in Unix milliseconds from which the validity of a new transaction is measured. */
     long networkTime();
 
+    /** Returns the timestamp, in Unix milliseconds, of a recent block that is certainly final; 0 if none is known. */
+    long provenTime();
+
     /** Returns how many lanes one account may use at a time, if the ledger has that many. */
     int maxLanesInUse();
 

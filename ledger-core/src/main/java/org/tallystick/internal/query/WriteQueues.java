@@ -79,6 +79,7 @@ final class WriteQueues {
 
     private final SigningBackend backend;
     private final RetryDelays retryDelays;
+    private final BlockTimeProbe probe;
     private final Map<Key, Queue> queues = new HashMap<>(); // guarded by this
     private final Map<Key, LanePin> pins = new HashMap<>(); // guarded by this; a pin outlasts an idle queue
     private long totalBytes; // guarded by this
@@ -86,6 +87,7 @@ final class WriteQueues {
     WriteQueues(SigningBackend backend, RetryDelays retryDelays) {
         this.backend = backend;
         this.retryDelays = retryDelays;
+        this.probe = new BlockTimeProbe(backend, retryDelays);
     }
 
     /** Queues a write, and returns the future for the application. */
@@ -96,14 +98,16 @@ final class WriteQueues {
         if (result.isDone()) {
             return result; // closed
         }
+        if (!canPin(key)) {
+            if (hasOverduePin()) {
+                var unused = probe.send(write.client);
+            }
+            return rejectAsFull(
+                    write, "writes to " + MAX_PINS + " logs or stores have an unknown outcome; retry later");
+        }
         boolean wasIdle;
         synchronized (this) {
             wasIdle = !queues.containsKey(key);
-            if (wasIdle && !canPin(key)) {
-                return rejectAsFull(
-                        write,
-                        "a gateway has recently refused writes to " + pins.size() + " logs or stores; retry later");
-            }
             Queue queue = queues.computeIfAbsent(key, unused -> new Queue());
             queue.hasOverflowed = !queue.waiting.isEmpty()
                     && (queue.hasOverflowed || queue.bytes >= MAX_WAITING_BYTES || totalBytes >= MAX_TOTAL_BYTES);
@@ -126,16 +130,23 @@ final class WriteQueues {
         return CompletableFuture.failedFuture(full);
     }
 
-    private boolean canPin(Key key) {
-        if (pins.size() >= MAX_PINS) {
-            long now = backend.now();
-            pins.values().removeIf(pin -> pin.hasExpired(now));
+    private synchronized boolean canPin(Key key) {
+        if (pins.size() < MAX_PINS || pins.containsKey(key) || queues.containsKey(key)) {
+            return true;
         }
-        return pins.size() < MAX_PINS || pins.containsKey(key);
+        long blockTime = backend.provenTime();
+        pins.values().removeIf(pin -> pin.hasExpired(blockTime));
+        return pins.size() < MAX_PINS;
+    }
+
+    /** Whether a new block would end a pin, if the host's clock is right. */
+    private synchronized boolean hasOverduePin() {
+        long now = backend.now();
+        return pins.values().stream().anyMatch(pin -> pin.hasExpired(now));
     }
 
     private synchronized Optional<LanePin> pinOf(Key key) {
-        return Optional.ofNullable(pins.get(key)).filter(pin -> !pin.hasExpired(backend.now()));
+        return Optional.ofNullable(pins.get(key)).filter(pin -> !pin.hasExpired(backend.provenTime()));
     }
 
     private void startRound(Key key) {
@@ -167,7 +178,8 @@ final class WriteQueues {
         var unused = CompletableFuture.completedFuture(groups)
                 .thenCompose(all -> {
                     WriteRound round = new WriteRound(batchesOf(all));
-                    return round.send(pinOf(key)).whenComplete((result, failure) -> updatePin(key, round, result));
+                    return round.send(pinOf(key), probe)
+                            .whenComplete((result, failure) -> updatePin(key, round, result));
                 })
                 .whenComplete((result, failure) -> {
                     if (failure == null) {

@@ -46,21 +46,24 @@ final class WriteRound {
     private List<CompletableFuture<SubmitResult>> outcomes;
     private ContractCodecs codecs;
     private boolean hasProvenFailure;
+    private boolean hasUnknownOutcome;
 
     WriteRound(List<StoreBatch> batches) {
         this.client = batches.get(0).client();
         this.batches = batches;
     }
 
-    /** Completes when no transaction of the round can still execute a write, unless a gateway has lied; see {@link #pin}. */
-    CompletableFuture<Result> send(Optional<LanePin> pin) {
+    /** Completes when no transaction of the round can still execute a write, unless it leaves a {@link #pin}. */
+    CompletableFuture<Result> send(Optional<LanePin> pin, BlockTimeProbe probe) {
         long validUntil = batches.get(0).writes().get(0).validUntil;
         return CompletableFuture.completedFuture(batches)
                 .thenCompose(all -> {
                     List<? extends Call<?>> calls =
                             all.stream().map(StoreBatch::call).toList();
                     codecs = ResolvedCodecs.of(calls, client.backend().codecs());
-                    return client.signInOneLane(calls, validUntil, pin);
+                    CompletableFuture<List<SignedTransaction>> signing = client.signInOneLane(calls, validUntil, pin);
+                    pin.ifPresent(earlier -> probe.sendWhileWaiting(client, earlier, signing));
+                    return signing;
                 })
                 .handle((signed, failure) -> failure == null
                         ? submit(signed)
@@ -68,9 +71,10 @@ final class WriteRound {
                 .thenCompose(result -> result);
     }
 
-    /** After a failure: returns the pin for the next round, if only the word of an untrusted gateway says that this one has ended. */
+    /** After a failure: returns the pin for the next round, if only an untrusted gateway or the host's clock says that this one has ended. */
     Optional<LanePin> pin() {
-        return transactions.isEmpty() || hasProvenFailure || client.backend().trustsRejections()
+        boolean hasEnded = hasProvenFailure || (client.backend().trustsRejections() && !hasUnknownOutcome);
+        return transactions.isEmpty() || hasEnded
                 ? Optional.empty()
                 : Optional.of(LanePin.at(transactions.get(0).body()));
     }
@@ -152,6 +156,7 @@ final class WriteRound {
             complete(position, outcome);
             return CompletableFuture.completedFuture(abandonAfter(position));
         } else if (outcome instanceof SubmitResult.Indeterminate) {
+            hasUnknownOutcome = true;
             return awaitUnknownFrom(position);
         }
         return onFailure(position, outcome);

@@ -27,7 +27,8 @@ public final class QuotaAdmission implements AdmissionPolicy {
     private static final int PENDING_WEIGHT = 4;
 
     private static final String OVER_QUOTA =
-            "its payer's quota was used up while it was pending; resubmit the same transaction when the quota has refilled";
+            "its payer's quota was used up while it was pending, but another node may still include it;"
+                    + " when the quota has refilled, call again only with the same idempotency key";
 
     private final QuotaResolver resolver;
     private final MempoolFairShares shares;

@@ -65,7 +65,8 @@ final class ThrottledSender implements AutoCloseable {
 
     private void submit(SignedTransaction signed) {
         ledger.submitForOutcome(signed).whenComplete((result, error) -> {
-            if (result instanceof SubmitResult.Rejected rejectedResult && isRetryable(rejectedResult.rejection())) {
+            if (result != null
+                    && result.refusal().filter(ThrottledSender::isRetryable).isPresent()) {
                 retries.incrementAndGet();
                 scheduler.schedule(() -> submit(signed), RETRY_DELAY_MILLIS, TimeUnit.MILLISECONDS);
                 return;

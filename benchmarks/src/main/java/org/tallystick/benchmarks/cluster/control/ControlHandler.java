@@ -157,9 +157,9 @@ public final class ControlHandler {
         if (result instanceof SubmitResult.Final done) {
             return toResponse(done.receipt());
         }
-        if (result instanceof SubmitResult.Rejected reverted) {
-            return new ControlResponse.Rejected(
-                    reverted.rejection().reason(), reverted.rejection().message());
+        if (result.refusal().isPresent()) { // the load generator knows whether it has sent the transaction before
+            Rejection refusal = result.refusal().get();
+            return new ControlResponse.Rejected(refusal.reason(), refusal.message());
         }
         if (result instanceof SubmitResult.Dropped dropped) {
             return new ControlResponse.Dropped(dropped.reason());

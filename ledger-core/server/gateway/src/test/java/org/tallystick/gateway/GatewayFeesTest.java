@@ -81,7 +81,9 @@ class GatewayFeesTest extends GatewayFixture {
         assertThat(Long.parseLong(paid.get("amount").asString()))
                 .isBetween(1_000L, Long.parseLong(own.at("/fee/max").asString()));
         assertThat(sponsored.at("/receipt/fee/payer").asString()).isEqualTo(RICH.toString());
-        assertThat(outcome(submit(FAMILY, json(prepare(FAMILY, Map.of()))))).isEqualTo("422 INSUFFICIENT_FUNDS");
+        var unfunded = submit(FAMILY, json(prepare(FAMILY, Map.of())));
+        assertThat(outcome(unfunded)).isEqualTo("422 INSUFFICIENT_FUNDS");
+        assertThat(unfunded.body()).contains("\"outcome\":\"INDETERMINATE\"");
         assertThat(outcome(prepare(MUNICIPALITY, Map.of("limit", "100")))).isEqualTo("422 FEE_TOO_LOW");
         assertThat(prepare(MUNICIPALITY, Map.of("tip", "9".repeat(15))).statusCode())
                 .isEqualTo(400);

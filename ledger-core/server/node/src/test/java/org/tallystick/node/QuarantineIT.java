@@ -182,7 +182,7 @@ class QuarantineIT {
         assertThat(submit("S").get().receiptOrThrow().outcome()).isInstanceOf(Outcome.Reverted.class);
 
         decide(new MembersContract.RemoveAccount("", idOf(sender)));
-        assertThat(submit("abcd").get()).isInstanceOf(SubmitResult.Rejected.class);
+        assertThat(submit("abcd").get().refusal()).isPresent();
     }
 
     @ParameterizedTest

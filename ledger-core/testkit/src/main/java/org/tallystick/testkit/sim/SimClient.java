@@ -245,7 +245,7 @@ public final class SimClient {
     }
 
     private static int kind(SubmitResult result) {
-        return result instanceof SubmitResult.Final ? 0 : result instanceof SubmitResult.Rejected ? 1 : 2;
+        return result instanceof SubmitResult.Final ? 0 : result.refusal().isPresent() ? 1 : 2;
     }
 
     private void rejected(int machine, Rejection rejection, int number) {

@@ -172,8 +172,8 @@ public final class SimFlood {
             times.add(cluster.scheduler().now() - startedAt);
             slot.sequence++;
             free.add(slot);
-        } else if (result instanceof SubmitResult.Rejected no) {
-            rejected.merge(no.rejection().reason(), 1, Integer::sum);
+        } else if (result.refusal().isPresent()) {
+            rejected.merge(result.refusal().get().reason(), 1, Integer::sum);
             free.add(slot);
         } else {
             other++;

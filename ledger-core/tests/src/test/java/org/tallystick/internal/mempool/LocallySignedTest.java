@@ -102,10 +102,7 @@ class LocallySignedTest {
     }
 
     private void assertRejected(CompletableFuture<SubmitResult> outcome, Reason reason) {
-        assertThat(await(outcome))
-                .isInstanceOfSatisfying(
-                        SubmitResult.Rejected.class,
-                        rejected -> assertThat(rejected.rejection().reason()).isEqualTo(reason));
+        assertThat(await(outcome).refusal().orElseThrow().reason()).isEqualTo(reason);
     }
 
     private static Signer delegatingTo(Signer key) {

@@ -27,7 +27,6 @@ import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.api.RevertedException;
-import org.tallystick.api.SubmitResult;
 import org.tallystick.api.bootstrap.LedgerStores;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
@@ -234,7 +233,8 @@ class CodeConsentTest {
                 sign(ledger, THIRD, approval),
                 TransactionCodec.sign(body, List.of(THIRD)),
                 new SignedTransaction(body, ofAnotherProposal.signatures()))) {
-            assertThat(ledger.relayForOutcome(noConsent, "client").join()).isInstanceOf(SubmitResult.Rejected.class);
+            assertThat(ledger.relayForOutcome(noConsent, "client").join().refusal())
+                    .isPresent();
             assertThat(ledger.health().reason()).map(Health.Finding::cause).contains(Health.Cause.AWAITING_CONSENT);
         }
 

@@ -84,10 +84,8 @@ class ContractFaultTest {
                 .isInstanceOfSatisfying(
                         SubmitResult.Indeterminate.class,
                         told -> assertThat(told.reason()).contains("contract odd failed with"));
-        assertThat(result(ledger.submitForOutcome(bad)))
-                .isInstanceOfSatisfying(
-                        SubmitResult.Rejected.class,
-                        again -> assertThat(again.rejection().reason()).isEqualTo(Rejection.Reason.BAD_CALL));
+        assertThat(result(ledger.submitForOutcome(bad)).refusal().map(Rejection::reason))
+                .contains(Rejection.Reason.BAD_CALL);
         assertThat(ledger.head().height()).isZero();
 
         // another call takes its place, also after a restart
@@ -110,10 +108,10 @@ class ContractFaultTest {
     @EnumSource
     void aCallThatCannotBeDecodedIsRejectedAndAQueryFailsAlone(Fault fault) throws Exception {
         Ledger ledger = open();
-        assertThat(result(ledger.submitForOutcome(sign(ledger, 0, fault.whenDecoded()))))
-                .isInstanceOfSatisfying(
-                        SubmitResult.Rejected.class,
-                        rejected -> assertThat(rejected.rejection().reason()).isEqualTo(Rejection.Reason.BAD_CALL));
+        assertThat(result(ledger.submitForOutcome(sign(ledger, 0, fault.whenDecoded())))
+                        .refusal()
+                        .map(Rejection::reason))
+                .contains(Rejection.Reason.BAD_CALL);
         assertThat(ledger.state().query(ODD, fault.whenExecuted()))
                 .failsWithin(Duration.ofSeconds(10))
                 .withThrowableThat()

@@ -70,10 +70,8 @@ class ExecutionLimiterOnNodeTest {
 
     @Test
     void aCallThatTakesLongToDecodeIsRejectedOnAdmission() {
-        assertThat(submit(13, new Hazards.Slow(500_000)))
-                .isInstanceOfSatisfying(
-                        SubmitResult.Rejected.class,
-                        rejected -> assertThat(rejected.rejection().message()).contains(STOP));
+        assertThat(submit(13, new Hazards.Slow(500_000)).refusal().orElseThrow().message())
+                .contains(STOP);
     }
 
     @ParameterizedTest

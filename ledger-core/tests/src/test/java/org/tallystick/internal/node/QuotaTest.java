@@ -78,8 +78,8 @@ class QuotaTest {
 
     /** {@code OK}, the code of the revert, or the reason of the rejection. */
     private static String verdict(SubmitResult result) {
-        if (result instanceof SubmitResult.Rejected rejected) {
-            return rejected.rejection().reason().name();
+        if (result.refusal().isPresent()) {
+            return result.refusal().get().reason().name();
         }
         return result.receiptOrThrow().outcome() instanceof Outcome.Reverted reverted ? reverted.code() : "OK";
     }
@@ -147,7 +147,7 @@ class QuotaTest {
         network.decide(new SetQuota("assen", Optional.of(new Quota(PLENTY, PLENTY, Optional.of(1_000L)))));
         assertThat(call(ASSEN, new Shelf.Put(1, bytes(10_000)))).isEqualTo("OK"); // larger than the whole limit
 
-        Rejection rejection = ((SubmitResult.Rejected) send(ASSEN + 1, new Shelf.Take(1))).rejection();
+        Rejection rejection = send(ASSEN + 1, new Shelf.Take(1)).refusal().orElseThrow();
 
         assertThat(rejection.isTransient()).isTrue();
         assertThat(rejection.message()).contains("\"assen\"", "1000 bytes per minute", "slow down");

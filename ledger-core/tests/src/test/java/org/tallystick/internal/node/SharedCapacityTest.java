@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.Metrics;
+import org.tallystick.api.Rejection;
 import org.tallystick.api.Rejection.Reason;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.TransactionCodec;
@@ -74,8 +76,8 @@ class SharedCapacityTest {
     private static List<Reason> rejections(List<CompletableFuture<SubmitResult>> results) {
         return results.stream()
                 .map(result -> result.getNow(null))
-                .filter(SubmitResult.Rejected.class::isInstance)
-                .map(result -> ((SubmitResult.Rejected) result).rejection().reason())
+                .flatMap(result -> result == null ? Stream.empty() : result.refusal().stream())
+                .map(Rejection::reason)
                 .toList();
     }
 
@@ -190,8 +192,8 @@ class SharedCapacityTest {
             Transaction pending = next.get().body();
             SignedTransaction forged = TransactionCodec.sign(pending, List.of(MockSigner.numbered(BREDA)));
 
-            assertThat(network.ledger.relayForOutcome(forged, "forger").join())
-                    .isInstanceOf(SubmitResult.Rejected.class);
+            assertThat(network.ledger.relayForOutcome(forged, "forger").join().refusal())
+                    .isPresent();
 
             assertThat(next.get().body().lane()).isNotEqualTo(pending.lane());
         }

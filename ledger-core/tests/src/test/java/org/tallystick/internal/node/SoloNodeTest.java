@@ -136,9 +136,7 @@ class SoloNodeTest {
     }
 
     private static Reason reason(CompletableFuture<SubmitResult> future) throws Exception {
-        return ((SubmitResult.Rejected) future.get(10, TimeUnit.SECONDS))
-                .rejection()
-                .reason();
+        return future.get(10, TimeUnit.SECONDS).refusal().orElseThrow().reason();
     }
 
     @Test

@@ -95,7 +95,8 @@ class AccountClientTest {
         for (int i = 0; i < 3 * LANES; i++) {
             SignedTransaction signed = await(
                     ledger.account(alice).withValidity(MINUTE).signTransaction(new ContractId("none"), issue), MINUTE);
-            assertThat(await(ledger.submitForOutcome(signed), MINUTE)).isInstanceOf(SubmitResult.Rejected.class);
+            assertThat(await(ledger.submitForOutcome(signed), MINUTE).refusal().map(Rejection::reason))
+                    .contains(Rejection.Reason.UNKNOWN_CONTRACT);
         }
         assertFinal(call(), Duration.ofMillis(400));
     }

@@ -27,6 +27,7 @@ import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.store.Content;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.LogContract;
@@ -55,8 +56,11 @@ import org.tallystick.testkit.sim.SimTrace;
 
 /** Batching and its failures, against the real contracts and a ledger whose responses the test chooses. */
 class WriteQueuesTest {
-    private static final List<ContractCodec> CODECS =
-            List.of(new LogContract().codec(), new KeyValueContract().codec(), new TokenContract().codec());
+    private static final List<ContractCodec> CODECS = List.of(
+            new LogContract().codec(),
+            new KeyValueContract().codec(),
+            new TokenContract().codec(),
+            new BatchContract().codec());
 
     /** Two of these fill a batch. */
     private static final int LARGE = 30_000;
@@ -430,13 +434,42 @@ class WriteQueuesTest {
         settle();
         backend.nextSequence = 0;
         reject(Rejection.Reason.QUOTA_EXCEEDED);
-        run(Duration.ofSeconds(85));
+        long expiry = backend.now() + 60_000;
+        run(Duration.ofSeconds(50));
 
         append(1, 0);
-        run(Duration.ofSeconds(30));
+        run(Duration.ofSeconds(9));
         assertThat(inFlight).isEmpty();
-        run(Duration.ofSeconds(10));
+        run(Duration.ofSeconds(3));
+        finaliseProbeAt(expiry - 20_000); // the host's clock is ahead
+        run(Duration.ofSeconds(18));
+        assertThat(inFlight).isEmpty();
+        run(Duration.ofSeconds(4));
+        finaliseProbeAt(expiry + 1);
+        run(Duration.ofSeconds(40));
         assertThat(inFlight).extracting(WriteQueuesTest::positionOf).containsExactly("0/0");
+    }
+
+    private void finaliseProbeAt(long blockTime) {
+        assertThat(inFlight).singleElement().extracting(Submitted::call).isInstanceOf(BatchContract.CloseKey.class);
+        backend.provenTime = blockTime;
+        finalise(new Outcome.Succeeded(Bytes.EMPTY));
+    }
+
+    @Test
+    void aBatchThatHasExpiredOnlyByTheHostsClockKeepsTheNextInItsLane() {
+        occupyALane();
+        append(0, 0);
+        settle();
+        Submitted other = inFlight.remove(0);
+        run(Duration.ofMinutes(5));
+        respond(unknown());
+        inFlight.add(other);
+        executeNext();
+
+        append(1, 0);
+        settle();
+        assertThat(inFlight).extracting(WriteQueuesTest::positionOf).containsExactly("1/0");
     }
 
     @Test
@@ -449,7 +482,11 @@ class WriteQueuesTest {
         }
 
         assertThat(outcomes(List.of(append(0, 0)))).containsExactly("SENDER_LIMIT");
+        assertThat(inFlight).isEmpty();
         run(Duration.ofMinutes(2));
+        assertThat(outcomes(List.of(append(0, 0), append(0, 0)))).containsOnly("SENDER_LIMIT");
+        settle();
+        finaliseProbeAt(backend.now());
         assertThat(append(0, 0)).isNotDone();
     }
 
@@ -476,7 +513,7 @@ class WriteQueuesTest {
         inFlight.add(other);
         executeNext();
         backend.parameters = Parameters.DEFAULT.toBuilder().maxLanes(1).build();
-        run(Duration.ofSeconds(60 + 30));
+        run(Duration.ofMinutes(30));
 
         append(1, 0);
         settle();
@@ -555,6 +592,7 @@ class WriteQueuesTest {
         Parameters parameters = Parameters.DEFAULT;
         boolean trustsRejections = true;
         long nextSequence;
+        long provenTime;
 
         @Override
         public Hash chainId() {
@@ -597,6 +635,11 @@ class WriteQueuesTest {
         @Override
         public long networkTime() {
             return now();
+        }
+
+        @Override
+        public long provenTime() {
+            return provenTime;
         }
 
         @Override

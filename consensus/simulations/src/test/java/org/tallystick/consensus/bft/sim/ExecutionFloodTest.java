@@ -150,7 +150,10 @@ class ExecutionFloodTest {
             boolean isFinal = result instanceof SubmitResult.Final;
             floodFinals += isFinal ? 1 : 0;
             long next = isFinal ? sequence + 1 : sequence;
-            int nextLane = result instanceof SubmitResult.Indeterminate ? lane + FLOOD_LANES : lane;
+            int nextLane = result instanceof SubmitResult.Indeterminate
+                            && result.refusal().isEmpty()
+                    ? lane + FLOOD_LANES
+                    : lane;
             cluster.scheduler().after(isFinal ? 1 : SECOND / 10, () -> flood(account, nextLane, next, call));
         });
     }

@@ -221,10 +221,7 @@ class QuarantineTest {
         open(new BftSimEngine());
         Submission call = submit("D");
         await(call.result()::isDone, TEN_TIMEOUTS);
-        assertThat(call.result().join())
-                .isInstanceOf(SubmitResult.Rejected.class)
-                .asString()
-                .contains("took too long");
+        assertThat(call.result().join().refusal().orElseThrow().message()).contains("took too long");
     }
 
     @Test

@@ -21,6 +21,7 @@ import org.tallystick.gateway.WebApplication;
 import org.tallystick.gateway.internal.response.Documents.NamedRecord;
 import org.tallystick.gateway.internal.response.Documents.Problem;
 import org.tallystick.gateway.spi.RouteException;
+import org.tallystick.internal.mempool.Refusals;
 
 /**
  * An error response, sent as {@code application/problem+json} (RFC 9457). The message is the human-readable detail. Most are
@@ -81,10 +82,16 @@ public final class HttpProblem extends RuntimeException {
         return problem;
     }
 
-    /** A refusal that does not decide whether an earlier submission has run. A client that made none may treat it as a rejection. */
-    public static HttpProblem outcomeUnknown(Rejection refusal, String detail) {
-        HttpProblem problem = new HttpProblem(ProblemType.OUTCOME_UNKNOWN, detail);
-        problem.values = Optional.of(Map.of("refusal", refusal.reason().name()));
+    /**
+     * Returns the error for a refusal that does not decide the outcome of an earlier submission. It has the status and reason
+     * of the refusal, unless that would tell the client to sign a new transaction.
+     */
+    public static HttpProblem undecided(Rejection refusal, String doubt) {
+        HttpProblem problem = Refusals.isAboutThePast(refusal)
+                ? new HttpProblem(ProblemType.OUTCOME_UNKNOWN, doubt)
+                : rejected(refusal);
+        problem.values = Optional.of(
+                Map.of("outcome", "INDETERMINATE", "refusal", refusal.reason().name()));
         return problem;
     }
 

@@ -158,7 +158,7 @@ public enum ProblemType {
      */
     DROPPED(HttpStatus.CONFLICT),
     /**
-     * The node has refused the transaction, and cannot tell whether an earlier submission of it has run.
+     * The transaction has expired or its sequence number is used, and the node cannot tell whether it has run.
      * {@code values.refusal} is the reason for the refusal.
      *
      * <p>Retry: at a node that has all blocks.

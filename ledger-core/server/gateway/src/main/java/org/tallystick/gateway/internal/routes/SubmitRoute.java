@@ -30,6 +30,7 @@ import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.codec.JsonNode;
+import org.tallystick.internal.mempool.Refusals;
 import org.tallystick.internal.remote.SharedRequestCodec;
 import org.tallystick.internal.remote.WireCodec;
 import org.tallystick.internal.schema.JsonValueReader;
@@ -163,7 +164,8 @@ public final class SubmitRoute {
         if (request.progress().hadBudget()) {
             return authorizer
                     .isForgedAsync(signed, request)
-                    .thenCompose(isForged -> isForged ? rejectForged(isEncoded) : relay(signed, request, isEncoded));
+                    .thenCompose(
+                            isForged -> isForged ? rejectForged(signed, isEncoded) : relay(signed, request, isEncoded));
         }
         return authorizer.isUrgent(signed, request).thenCompose(isUrgent -> {
             if (!isUrgent) {
@@ -173,11 +175,13 @@ public final class SubmitRoute {
         });
     }
 
-    private CompletableFuture<GatewayResponse> rejectForged(boolean isEncoded) {
+    /** The keys may have changed since the transaction has run. */
+    private CompletableFuture<GatewayResponse> rejectForged(EncodedTransaction signed, boolean isEncoded) {
         if (!isEncoded) {
-            throw problemOf(FORGED);
+            throw HttpProblem.undecided(FORGED, FORGED.message());
         }
-        return CompletableFuture.completedFuture(encoded(new SubmitResult.Rejected(FORGED)));
+        return CompletableFuture.completedFuture(
+                encoded(Refusals.ofSigned(signed.transaction().body(), new SubmitResult.Rejected(FORGED))));
     }
 
     private GatewayResponse encoded(SubmitResult result) {
@@ -275,7 +279,7 @@ public final class SubmitRoute {
             throw new HttpProblem(ProblemType.DROPPED, dropped.reason());
         } else if (result instanceof SubmitResult.Indeterminate unknown) {
             if (unknown.refusal().isPresent()) {
-                throw HttpProblem.outcomeUnknown(unknown.refusal().get(), unknown.reason());
+                throw HttpProblem.undecided(unknown.refusal().get(), unknown.reason());
             }
             return indeterminate(id, unknown.reason());
         }

@@ -1,0 +1,62 @@
+package org.tallystick.internal.query;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.tallystick.contract.batch.BatchContract;
+
+/**
+ * Advances the {@linkplain SigningBackend#provenTime proven block time}, so that a {@link LanePin} can end. An idle ledger writes
+ * no block, so the probe is a call without effect, whose receipt proves the time of its block. The host's clock only decides when
+ * to send one. Thread-safe.
+ */
+final class BlockTimeProbe {
+    /** Always the same, so that the probes of an account leave one record at most. */
+    private static final String IDEMPOTENCY_KEY = "tallystick:block-time";
+
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final long MAX_PAUSE_MILLIS = 30_000;
+
+    private final SigningBackend backend;
+    private final RetryDelays retryDelays;
+    private CompletableFuture<Void> inFlight = CompletableFuture.completedFuture(null); // guarded by this
+
+    BlockTimeProbe(SigningBackend backend, RetryDelays retryDelays) {
+        this.backend = backend;
+        this.retryDelays = retryDelays;
+    }
+
+    /** Sends probes once a pin should have expired, until it has, or the round that waits for it no longer does. */
+    void sendWhileWaiting(SigningAccountClient client, LanePin pin, CompletableFuture<?> waiting) {
+        poll(client, pin, waiting, pin.validUntil());
+    }
+
+    private void poll(SigningAccountClient client, LanePin pin, CompletableFuture<?> waiting, long dueAfter) {
+        var unused = retryDelays.after(POLL_INTERVAL).thenAccept(isOpen -> {
+            if (!isOpen || waiting.isDone() || pin.hasExpired(backend.provenTime())) {
+                return;
+            } else if (backend.now() <= dueAfter) {
+                poll(client, pin, waiting, dueAfter);
+                return;
+            }
+            var unusedProbe = send(client).thenRun(() -> {
+                long remaining = pin.validUntil() - backend.provenTime();
+                poll(client, pin, waiting, backend.now() + Math.min(remaining, MAX_PAUSE_MILLIS));
+            });
+        });
+    }
+
+    /** Sends a probe, unless one is in flight. Completes normally when that has ended, whatever its outcome. */
+    CompletableFuture<Void> send(SigningAccountClient client) {
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        synchronized (this) {
+            if (!inFlight.isDone()) {
+                return inFlight;
+            }
+            inFlight = ended;
+        }
+        var unused = CompletableFuture.completedFuture(new BatchContract.CloseKey())
+                .thenCompose(call -> client.withIdempotencyKey(IDEMPOTENCY_KEY).callForOutcome(call))
+                .whenComplete((outcome, failure) -> ended.complete(null));
+        return ended;
+    }
+}
