@@ -299,7 +299,7 @@ test('a governor approves no proposal whose reason, block or end the gateway has
   const proposal = { calls: [], reason: 'Ours', validUntil: '9000', atHeight: '0' };
   const preview = { warnings: [], releases: [], changes: [] };
   const proveTransaction = async () => ({ call: { value: { proposal } } });
-  Object.assign(session, { client: { proveTransaction, get: async () => preview } });
+  Object.assign(session, { client: { contracts: new Map(), proveTransaction, get: async () => preview } });
   /** @param {object} lie */
   const check = (lie) =>
     checkAsSeen({ id: '', proposal: { ...proposal, ...lie }, approvals: [], objections: [] }, preview);
@@ -313,7 +313,7 @@ test('a governor approves no proposal whose reason, block or end the gateway has
 test('calls that name fake assets neither flood the gateway nor spoil a screen', async (context) => {
   const calls = Array.from({ length: 1_600 }, (_, index) => ({ asset: String(index).padStart(64, '0') }));
   const query = context.mock.fn(() => Promise.reject(new Error('too many requests')));
-  Object.assign(session, { client: { contracts: new Map([['token', {}]]), get: async () => calls, query } });
+  Object.assign(session, { client: { contracts: new Map([['token', { types: {} }]]), get: async () => calls, query } });
 
   assert.equal(await read('blocks/1'), calls);
   assert.equal(query.mock.callCount(), 24);

@@ -6,8 +6,10 @@ Object.defineProperty(globalThis, 'navigator', { value: { language: 'nl' } });
 Object.defineProperty(globalThis, 'localStorage', { value: {} });
 const { accountName, forgetNames, lookUpNames, mainRole } = await import('#gateway/js/page/account-names.js');
 const { finalityCounts } = await import('#gateway/js/page/activity.js');
+const { assetOf } = await import('#gateway/js/client/assets.js');
+const { quantity } = await import('#gateway/js/page/formats.js');
 const { inRecord, title, withShownUnit } = await import('#gateway/js/page/labels.js');
-const { session } = await import('#gateway/js/page/session.js');
+const { forgetAssets, lookUpAssetsIn, session } = await import('#gateway/js/page/session.js');
 
 /** @type {any} */
 const SCHEMA = {
@@ -30,6 +32,34 @@ test('a unit follows the enum of its record, and is never guessed', () => {
   assert.equal(inRecord(type, { terms: { measure: 'MONEY' } }).unit, 'EUR/100');
   assert.equal(withShownUnit(SCHEMA, inRecord(type, { terms: { measure: 'USES' } })).unit, 'keer');
   assert.equal(withShownUnit(SCHEMA, type).unit, undefined);
+});
+
+const EURO = assetOf('e'.repeat(64), { issuer: 'a'.repeat(64), symbol: 'EUR', decimals: 2 });
+
+test('an asset parses and formats whole tokens, and never rounds', () => {
+  assert.deepEqual(['12.50', '12.5 EUR', '12', '0.05'].map(EURO.parse), ['1250', '1250', '1200', '5']);
+  assert.deepEqual(['1250', 5, 0n].map(EURO.format), ['12.50 EUR', '0.05 EUR', '0.00 EUR']);
+  for (const text of ['12.505', '1,50', '-1', '', '12 USD', 12.5]) {
+    assert.throws(() => EURO.parse(/** @type {string} */ (text)), { reason: 'MALFORMED' });
+  }
+  assert.throws(() => EURO.format('12.50'), { reason: 'MALFORMED' });
+});
+
+test('an amount of a token has decimals only if they are proven', async () => {
+  const type = { name: 'price', type: 'amount', unit: '{currency}' };
+  const offer = { currency: EURO.id, price: '1250' };
+  const client = {
+    contracts: new Map([['token', { types: { Offer: [type] } }]]),
+    query: async () => ({ ...EURO, decimals: 6 }),
+    asset: () => /** @type {Promise<unknown>} */ (Promise.reject(new Error('no proof'))),
+  };
+  Object.assign(session, { client });
+  const shown = async () => lookUpAssetsIn(offer).then(() => quantity(inRecord(type, offer), offer.price));
+
+  assert.equal(await shown(), '1.250 eenheden');
+  client.asset = async () => EURO;
+  assert.equal(await shown(), '12,50 EUR');
+  forgetAssets();
 });
 
 test('an amount outside a record takes the unit that all others share', () => {

@@ -152,7 +152,8 @@ class PageIT extends InBrowser {
                 ledger,
                 reader(AccountId.fromHex(page.innerText("dd a"))),
                 new TokenContract.Issue("SWIM", Town.id(FAMILY), Amount.of(1)));
-        see(page, "The governors issued 1 SWIM (issuer: The governors)");
+        see(page, "1 SWIM was issued to");
+        see(page, "Asset: SWIM (issuer: The governors)");
         see(page, "The ledger works");
         see(page, "(you) got the role reader");
         Hash id = Town.call(ledger, Town.grant(1, 30_000, NASTY)).transactionId();

@@ -84,8 +84,8 @@ public final class TokenContract extends RecordContract {
      * @param to who receives it
      * @param amount more than zero
      */
-    @Label(in = "en", value = "Issue {amount} of your asset {symbol} to {to}.")
-    @Label(in = "nl", value = "Geef {amount} van uw tegoed {symbol} uit aan {to}.")
+    @Label(in = "en", value = "Issue {amount} to {to}. Asset: {symbol}.")
+    @Label(in = "nl", value = "Geef {amount} uit aan {to}. Tegoed: {symbol}.")
     public record Issue(
             @MaxBytes(32) String symbol,
             AccountId to,
@@ -105,8 +105,8 @@ public final class TokenContract extends RecordContract {
      * @param amount more than zero
      * @param memo for the parties' own use; it is stored on-chain permanently, so it must contain no personal data
      */
-    @Label(in = "en", value = "Transfer {amount} to {to} (asset {asset}).")
-    @Label(in = "nl", value = "Maak {amount} over naar {to} (tegoed {asset}).")
+    @Label(in = "en", value = "Transfer {amount} to {to}. Asset: {asset}.")
+    @Label(in = "nl", value = "Maak {amount} over naar {to}. Tegoed: {asset}.")
     public record Transfer(
             Hash asset,
             AccountId to,
@@ -133,10 +133,10 @@ public final class TokenContract extends RecordContract {
      *     Use it to change an allowance, since the spender could otherwise take the old amount just before the change, and the new
      *     one after it
      */
-    @Label(in = "en", value = "Allow {spender} to take up to {amount} until {expiresAt} (asset {asset}).")
+    @Label(in = "en", value = "Allow {spender} to take up to {amount} until {expiresAt}. Asset: {asset}.")
     @Label(
             in = "nl",
-            value = "Sta {spender} toe om tot {expiresAt} hoogstens {amount} af te schrijven (tegoed {asset}).")
+            value = "Sta {spender} toe om tot {expiresAt} hoogstens {amount} af te schrijven. Tegoed: {asset}.")
     @Experimental
     public record Approve(
             Hash asset,
@@ -157,8 +157,8 @@ public final class TokenContract extends RecordContract {
      *
      * @param amount more than zero
      */
-    @Label(in = "en", value = "Transfer {amount} from {from} to {to} (asset {asset}).")
-    @Label(in = "nl", value = "Maak {amount} over van {from} naar {to} (tegoed {asset}).")
+    @Label(in = "en", value = "Transfer {amount} from {from} to {to}. Asset: {asset}.")
+    @Label(in = "nl", value = "Maak {amount} over van {from} naar {to}. Tegoed: {asset}.")
     @Experimental
     public record TransferFrom(
             Hash asset,
@@ -172,8 +172,8 @@ public final class TokenContract extends RecordContract {
     }
 
     /** Revokes all allowances that the sender has granted, however many. Send it after replacing a stolen key. */
-    @Label(in = "en", value = "Revoke all allowances that you have granted.")
-    @Label(in = "nl", value = "Trek al uw machtigingen in.")
+    @Label(in = "en", value = "Revoke all allowances of the sender.")
+    @Label(in = "nl", value = "Trek alle machtigingen van de afzender in.")
     @AllowedWhilePaused
     @Experimental
     public record RevokeAllowances() implements Call<Void> {}
@@ -183,8 +183,8 @@ public final class TokenContract extends RecordContract {
      *
      * @param amount more than zero
      */
-    @Label(in = "en", value = "Burn {amount} (asset {asset}).")
-    @Label(in = "nl", value = "Vernietig {amount} (tegoed {asset}).")
+    @Label(in = "en", value = "Burn {amount}. Asset: {asset}.")
+    @Label(in = "nl", value = "Vernietig {amount}. Tegoed: {asset}.")
     @Experimental
     public record Burn(Hash asset, @Unit(OF_ASSET) Amount amount) implements Call<Void> {
         /** Checks the amount. */
@@ -218,8 +218,8 @@ public final class TokenContract extends RecordContract {
     }
 
     /** An asset was created, by {@link CreateAsset}. */
-    @Label(in = "en", value = "{issuer} created the asset {symbol} with {decimals} decimals ({asset}).")
-    @Label(in = "nl", value = "{issuer} maakte het tegoed {symbol} met {decimals} decimalen ({asset}).")
+    @Label(in = "en", value = "The asset {asset} was created with {decimals} decimals.")
+    @Label(in = "nl", value = "Het tegoed {asset} is gemaakt met {decimals} decimalen.")
     @Experimental
     public record AssetCreated(
             Hash asset,
@@ -230,8 +230,8 @@ public final class TokenContract extends RecordContract {
             implements Event {}
 
     /** An amount was minted; {@code supply} is the new total supply. */
-    @Label(in = "en", value = "{amount} was issued to {to} (asset {asset}).")
-    @Label(in = "nl", value = "{amount} is uitgegeven aan {to} (tegoed {asset}).")
+    @Label(in = "en", value = "{amount} was issued to {to}. Asset: {asset}.")
+    @Label(in = "nl", value = "{amount} is uitgegeven aan {to}. Tegoed: {asset}.")
     @Experimental
     public record Issued(
             Hash asset,
@@ -240,8 +240,8 @@ public final class TokenContract extends RecordContract {
             @Unit(OF_ASSET) Amount supply) implements Event {}
 
     /** An amount was transferred, by its owner or by a spender. */
-    @Label(in = "en", value = "{amount} was transferred from {from} to {to} (asset {asset}).")
-    @Label(in = "nl", value = "{amount} is overgemaakt van {from} naar {to} (tegoed {asset}).")
+    @Label(in = "en", value = "{amount} was transferred from {from} to {to}. Asset: {asset}.")
+    @Label(in = "nl", value = "{amount} is overgemaakt van {from} naar {to}. Tegoed: {asset}.")
     @Experimental
     public record Transferred(
             Hash asset,
@@ -250,11 +250,11 @@ public final class TokenContract extends RecordContract {
             @Unit(OF_ASSET) Amount amount) implements Event {}
 
     /** An allowance was set, or revoked if the amount is zero. */
-    @Label(in = "en", value = "{owner} allowed {spender} to take up to {amount} until {expiresAt} (asset {asset}).")
+    @Label(in = "en", value = "{owner} allowed {spender} to take up to {amount} until {expiresAt}. Asset: {asset}.")
     @Label(
             in = "nl",
             value =
-                    "{owner} stond {spender} toe om tot {expiresAt} hoogstens {amount} af te schrijven (tegoed {asset}).")
+                    "{owner} stond {spender} toe om tot {expiresAt} hoogstens {amount} af te schrijven. Tegoed: {asset}.")
     @Experimental
     public record Approved(
             Hash asset,
@@ -270,8 +270,8 @@ public final class TokenContract extends RecordContract {
     public record AllowancesRevoked(AccountId owner) implements Event {}
 
     /** An amount was burned; {@code supply} is the new total supply. */
-    @Label(in = "en", value = "{from} burned {amount} (asset {asset}).")
-    @Label(in = "nl", value = "{from} vernietigde {amount} (tegoed {asset}).")
+    @Label(in = "en", value = "{from} burned {amount}. Asset: {asset}.")
+    @Label(in = "nl", value = "{from} vernietigde {amount}. Tegoed: {asset}.")
     @Experimental
     public record Burned(
             Hash asset,
@@ -356,7 +356,8 @@ public final class TokenContract extends RecordContract {
 
         /**
          * Parses a number of whole tokens: with two decimals, {@code 12.50} is 1250 units, and {@code 12} is 1200. The symbol
-         * may follow after a space.
+         * may follow after a space. The result depends on {@code decimals}, so take the asset from a node that you trust, or
+         * from a verified proof.
          *
          * @throws IllegalArgumentException for other text, another symbol, or too many decimals; it never rounds
          */

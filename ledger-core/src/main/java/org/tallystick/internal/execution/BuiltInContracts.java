@@ -218,7 +218,7 @@ public final class BuiltInContracts {
         return STAKING.shared();
     }
 
-    static TokenContract token() {
+    public static TokenContract token() {
         return TOKEN.shared();
     }
 

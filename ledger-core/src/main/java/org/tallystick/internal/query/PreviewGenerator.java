@@ -1,5 +1,10 @@
 package org.tallystick.internal.query;
 
+import org.tallystick.internal.execution.BuiltInContracts;
+import org.tallystick.model.Hash;
+import org.tallystick.internal.schema.Units;
+import org.tallystick.internal.schema.LabelRenderer;
+import org.tallystick.contract.token.TokenContract;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -145,12 +150,17 @@ final class PreviewGenerator {
         try {
             SchemaDecoder decoder = new SchemaDecoder(requireSchema(call.contract()));
             RecordValue values = decoder.call(call.call());
-            String sentence = decoder.describe(values, reader.getLanguage());
+            String sentence = new LabelRenderer(decoder.schema(), reader.getLanguage(), this::unitOfAsset).of(values);
             String all = show(call.contract() + ".", values);
             return withValues && !sentence.equals(all) ? sentence + " " + all : sentence;
         } catch (MalformedException e) {
             return call.contract() + ": " + call.call().toHex();
         }
+    }
+
+    private Optional<String> unitOfAsset(Hash id) {
+        return BuiltInContracts.token().assets().get(view.head().of(TokenContract.ID), id)
+                .map(asset -> Units.ofToken(asset.symbol(), asset.decimals()));
     }
 
     private String describe(ContractRevert revert) {

@@ -1,5 +1,7 @@
 package org.tallystick.internal.schema;
 
+import org.tallystick.model.Hash;
+import java.util.function.Function;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -16,8 +18,9 @@ import org.tallystick.schema.RecordValue;
  *
  * @param schema has the labels
  * @param language of the reader
+ * @param unitOfAsset looks up the unit of a token, as {@link Units#ofToken} writes it
  */
-public record LabelRenderer(ContractSchema schema, String language) {
+public record LabelRenderer(ContractSchema schema, String language, Function<Hash, Optional<String>> unitOfAsset) {
     /** Matches a path in braces (group 2), optionally enclosed in quotation marks (group 1). */
     private static final Pattern PLACEHOLDER = Pattern.compile("(\"?)\\{([\\w.]+)}\\1");
 
@@ -66,6 +69,10 @@ public record LabelRenderer(ContractSchema schema, String language) {
             return schema.label(found.field().name() + "." + value, language).orElse(value.toString());
         } else if (value instanceof RecordValue nested) {
             return of(statementIn(nested).orElse(nested), used);
+        }
+        Optional<String> assetPath = found.field().unit().flatMap(Units::assetPath);
+        if (assetPath.isPresent() && count(value).isPresent()) {
+            return Units.showTokens(count(value).get(), found.owner(), assetPath.get(), unitOfAsset, language);
         }
         return found.field()
                 .unit()

@@ -1,5 +1,7 @@
 package org.tallystick.internal.schema;
 
+import org.tallystick.model.Hash;
+import java.util.function.Function;
 import java.math.BigDecimal;
 import java.text.DecimalFormatSymbols;
 import java.util.HashMap;
@@ -16,6 +18,8 @@ import org.tallystick.schema.RecordValue;
 public final class Units {
     private static final Pattern FRACTION = Pattern.compile("(.+)/1(0{1,18})");
     private static final Pattern DEPENDENT = Pattern.compile("([\\w.]+): (\\w+=.+)");
+    private static final Pattern OF_ASSET = Pattern.compile("\\{([\\w.]+)}");
+    private static final int MAX_DIGITS = 18;
     private static final int LANGUAGE_CODE_LENGTH = 2;
 
     private Units() {}
@@ -44,11 +48,44 @@ public final class Units {
         return Optional.of(new Dependent(parts.group(1), Map.copyOf(byValue)));
     }
 
+    /** Returns the path in a unit such as {@code {asset}}, at which a record names a token; empty for any other unit. */
+    public static Optional<String> assetPath(String unit) {
+        return Optional.of(OF_ASSET.matcher(unit)).filter(Matcher::matches).map(match -> match.group(1));
+    }
+
+    /** Returns the fixed unit of a token, such as {@code EUR/100}. */
+    public static String ofToken(String symbol, int decimals) {
+        return decimals > 0 && decimals <= MAX_DIGITS ? symbol + "/1" + "0".repeat(decimals) : symbol;
+    }
+
+    /**
+     * Formats an amount of the token that a record names: by its id, or by a symbol and the field {@code decimals}.
+     *
+     * @param unitOfAsset looks up {@link #ofToken} by an asset's id
+     * @return such as {@code 12.50 EUR}, or {@code 1250 units} if the token is unknown
+     */
+    public static String showTokens(
+            long count, RecordValue owner, String path, Function<Hash, Optional<String>> unitOfAsset, String language) {
+        Object named = valueAt(owner, path);
+        Optional<String> unit = Optional.empty();
+        if (named instanceof Hash id) {
+            unit = unitOfAsset.apply(id);
+        } else if (named instanceof String symbol && valueAt(owner, "decimals") instanceof Integer decimals) {
+            unit = Optional.of(ofToken(symbol, decimals));
+        }
+        return show(count, unit.orElse(language.equals("nl") ? "eenheden" : "units"), language, name -> name);
+    }
+
+    /** Returns the value at a path, or null if it is absent. */
+    private static Object valueAt(RecordValue owner, String path) {
+        return FieldPath.find(owner, path).flatMap(FieldPath.Found::value).orElse(null);
+    }
+
     /** Resolves the fixed unit that applies to a record, or empty if the record does not determine it. */
     public static Optional<String> resolve(String unit, RecordValue owner) {
         Optional<Dependent> dependent = dependent(unit);
         if (dependent.isEmpty()) {
-            return Optional.of(unit);
+            return assetPath(unit).isPresent() ? Optional.empty() : Optional.of(unit);
         }
         return FieldPath.find(owner, dependent.get().path())
                 .flatMap(FieldPath.Found::value)

@@ -117,10 +117,11 @@ public final class SchemaDecoder {
 
     /**
      * Formats a record by filling in its label's placeholders, or as its name and values if it has no label. The result is a
-     * single line that is safe to print, with texts as in {@link RecordValue#show} and numbers in their units.
+     * single line that is safe to print, with texts as in {@link RecordValue#show} and numbers in their units. It has
+     * no access to the ledger, so an amount of a token reads {@code 1250 units}.
      */
     public String describe(RecordValue value, String language) {
-        return new LabelRenderer(schema, language).of(value);
+        return new LabelRenderer(schema, language, asset -> Optional.empty()).of(value);
     }
 
     /** Decodes a state entry. Returns empty for internal keys, such as index entries. */

@@ -25,6 +25,10 @@ record UnitChecker(SchemaParts parts, Set<String> exempt) {
                     }
                 }
                 field.unit()
+                        .flatMap(Units::assetPath)
+                        .filter(asset -> !namesAsset(record, asset))
+                        .ifPresent(asset -> problems.add("the unit of " + path + " needs an asset id at " + asset));
+                field.unit()
                         .flatMap(Units::dependent)
                         .filter(unit -> !fits(unit, record))
                         .ifPresent(unit -> problems.add(
@@ -32,11 +36,19 @@ record UnitChecker(SchemaParts parts, Set<String> exempt) {
             }
         }
         boolean haveOneUnit = unitsOfAmounts.size() == 1
-                && Units.dependent(unitsOfAmounts.iterator().next()).isEmpty();
+                && Units.dependent(unitsOfAmounts.iterator().next()).isEmpty()
+                && Units.assetPath(unitsOfAmounts.iterator().next()).isEmpty();
         parts.bareAmounts.stream()
                 .filter(name -> !haveOneUnit && !exempt.contains(name))
                 .forEach(name -> problems.add(name + " has an amount without a unit; put it into a record"));
         return problems;
+    }
+
+    /** The {@code token} contract also names an asset by its symbol. */
+    private static boolean namesAsset(RecordType record, String path) {
+        return FieldPath.field(record, path)
+                .filter(field -> SchemaParts.content(field.type()) == FieldType.Basic.HASH || path.equals("symbol"))
+                .isPresent();
     }
 
     private static boolean fits(Units.Dependent unit, RecordType record) {

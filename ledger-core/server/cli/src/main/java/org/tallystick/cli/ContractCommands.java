@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
 final class ContractCommands {
     private static final String PARAM_LABEL = "CONTRACT NAME FIELD=VALUE...";
     private static final String HELP =
-            "Nested fields as a.b=1, lists, sets and maps as JSON, no limit as unlimited. Omit trailing arguments to list the choices.";
+            "Nested fields as a.b=1, lists, sets and maps as JSON, tokens as 12.50, no limit as unlimited. Omit trailing arguments to list the choices.";
 
     /** Matches an entire result or an entire JSON value. */
     private static final Pattern MAX_LONG_PATTERN = Pattern.compile("(?<=^|\")" + Long.MAX_VALUE + "(?=$|\")");
@@ -54,13 +54,14 @@ final class ContractCommands {
          * @param kind selects the calls or the queries of a schema
          */
         static ParsedOperation of(
-                RunningNode node, List<String> args, Function<ContractSchema, List<ContractSchema.Operation>> kind)
+                RunningNode node, List<String> args, Function<ContractSchema, List<ContractSchema.Operation>> kind, TokenAmounts amounts)
                 throws MalformedException {
             SchemaDecoder decoder = node.decoder(args.isEmpty() ? "" : args.get(0));
             String name = args.size() > 1 ? args.get(1) : "";
             ContractSchema.Operation operation = operationNamed(name, decoder.schema(), kind.apply(decoder.schema()));
             Map<String, String> given = fieldsByPath(args.subList(2, args.size()));
             try {
+                amounts.toUnits(decoder.schema().contract(), operation.type(), given);
                 RecordValue value = (RecordValue) take("", operation.type(), given);
                 if (!given.isEmpty()) {
                     throw new IllegalArgumentException(
@@ -82,6 +83,12 @@ final class ContractCommands {
 
         Object decodeResult(Bytes bytes) throws MalformedException {
             return ValueJson.write(operation.answer(), decoder.answer(value, bytes));
+        }
+
+        /** Formats a result as text, with one line per list item. */
+        String formatResult(Bytes bytes, TokenAmounts amounts) throws MalformedException {
+            Object shown = ValueJson.write(operation.answer(), amounts.shown(contract(), value, decoder.answer(value, bytes)));
+            return MAX_LONG_PATTERN.matcher(asText(shown)).replaceAll(ValueJson.UNLIMITED);
         }
     }
 
@@ -228,11 +235,6 @@ final class ContractCommands {
         return type instanceof FieldType.Data ? "HEX" : "TEXT";
     }
 
-    /** Formats a result as text, with one line per list item. */
-    private static String formatResult(Object answer) {
-        return MAX_LONG_PATTERN.matcher(asText(answer)).replaceAll(ValueJson.UNLIMITED);
-    }
-
     private static String asText(Object answer) {
         if (answer instanceof List<?> items && !items.isEmpty()) {
             return items.stream().map(JsonText::compact).collect(Collectors.joining("\n"));
@@ -267,13 +269,14 @@ final class ContractCommands {
 
         @Override
         public Reply run(RunningNode node) throws MalformedException {
+            TokenAmounts amounts = new TokenAmounts(node.ledger(), () -> signing.at(node).id());
             for (List<String> callArgs : splitAtPlus(args)) {
                 // validate all calls before depositing anything
-                parseCall(node, callArgs, draft -> AttachmentArguments.PLACEHOLDER);
+                parseCall(node, callArgs, amounts, draft -> AttachmentArguments.PLACEHOLDER);
             }
             List<ParsedOperation> calls = new ArrayList<>();
             for (List<String> callArgs : splitAtPlus(args)) {
-                calls.add(parseCall(node, callArgs, draft -> deposit(node, draft)));
+                calls.add(parseCall(node, callArgs, amounts, draft -> deposit(node, draft)));
             }
             return calls.size() == 1 ? callOne(node, calls.get(0)) : callAll(node, calls);
         }
@@ -281,7 +284,7 @@ final class ContractCommands {
         private Reply callOne(RunningNode node, ParsedOperation call) throws MalformedException {
             SubmitResult result = succeeded(node, call.contract(), call.encoded());
             Object answer = call.decodeResult(result.resultOrThrow());
-            return reply(node, result, answer == null ? "" : " Result:\n" + formatResult(answer), answer);
+            return reply(node, result, answer == null ? "" : " Result:\n" + call.formatResult(result.resultOrThrow(), new TokenAmounts(node.ledger())), answer);
         }
 
         private Reply callAll(RunningNode node, List<ParsedOperation> calls) throws MalformedException {
@@ -294,7 +297,7 @@ final class ContractCommands {
                 Object answer = calls.get(i).decodeResult(encoded.get(i));
                 answers.add(answer);
                 if (answer != null) {
-                    text.append("\nAnswer to call ").append(i + 1).append(":\n").append(formatResult(answer));
+                    text.append("\nAnswer to call ").append(i + 1).append(":\n").append(calls.get(i).formatResult(encoded.get(i), new TokenAmounts(node.ledger())));
                 }
             }
             return reply(node, result, text.toString(), answers);
@@ -325,12 +328,12 @@ final class ContractCommands {
 
         /** Parses a call, passing its personal records to the depositor. */
         private ParsedOperation parseCall(
-                RunningNode node, List<String> callArgs, Function<DepositDraft, Deposit> depositor)
+                RunningNode node, List<String> callArgs, TokenAmounts amounts, Function<DepositDraft, Deposit> depositor)
                 throws MalformedException {
             return ParsedOperation.of(
                     node,
                     AttachmentArguments.deposited(node, callArgs, program::file, depositor),
-                    ContractSchema::calls);
+                    ContractSchema::calls, amounts);
         }
 
         private Deposit deposit(RunningNode node, DepositDraft draft) {
@@ -358,7 +361,8 @@ final class ContractCommands {
         @Override
         public Reply run(RunningNode node) throws MalformedException {
             barrier.await(node);
-            ParsedOperation query = ParsedOperation.of(node, args, ContractSchema::queries);
+            TokenAmounts amounts = new TokenAmounts(node.ledger());
+            ParsedOperation query = ParsedOperation.of(node, args, ContractSchema::queries, amounts);
             QueryResult result = node.ledger()
                     .state()
                     .query(query.contract(), query.encoded())
@@ -369,7 +373,7 @@ final class ContractCommands {
             }
             Object answer = query.decodeResult(result.resultOrThrow());
             long height = ((QueryResult.Answer) result).at().height();
-            return Reply.ok(formatResult(answer))
+            return Reply.ok(query.formatResult(result.resultOrThrow(), amounts))
                     .with("height", Long.toString(height))
                     .with("value", answer);
         }

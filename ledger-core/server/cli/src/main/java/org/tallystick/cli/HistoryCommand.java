@@ -1,5 +1,6 @@
 package org.tallystick.cli;
 
+import org.tallystick.schema.FieldType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,21 +69,26 @@ final class HistoryCommand implements Remote {
         if (found.isEmpty()) {
             return Reply.ok("This key had no value as of " + asOf + ".").with("exists", false);
         }
-        Object value = toJson(node, query, found);
-        return Reply.ok(SafeText.line(JsonText.compact(value)))
-                .with("exists", true)
-                .with("value", value);
+        Row row = Row.of(node, query, found);
+        return Reply.ok(row.text()).with("exists", true).with("value", row.json());
     }
 
-    /** Looks up the schema again, since the value may be of a version that was released during the read. */
-    private static Object toJson(RunningNode node, HistoryQuery<Bytes> query, Optional<Bytes> value)
-            throws MalformedException {
-        SchemaDecoder latest = node.decoder(query.contract().name());
-        SchemaDecoder.Entry entry =
-                latest.entry(latest.stateKey(query.table(), query.key()), value).orElseThrow();
-        return entry.value()
-                .map(present -> ValueJson.write(entry.table().value(), present))
-                .orElse(null);
+    /** A table's value as JSON, and as a line for people. */
+    private record Row(Object json, String text) {
+        /** Looks up the schema again, since the value may be of a version that was released during the read. */
+        static Row of(RunningNode node, HistoryQuery<Bytes> query, Optional<Bytes> value) throws MalformedException {
+            SchemaDecoder latest = node.decoder(query.contract().name());
+            SchemaDecoder.Entry entry =
+                    latest.entry(latest.stateKey(query.table(), query.key()), value).orElseThrow();
+            if (entry.value().isEmpty()) {
+                return new Row(null, "removed");
+            }
+            FieldType type = entry.table().value();
+            Object shown = new TokenAmounts(node.ledger()).shown(query.contract(), entry.key(), entry.value().get());
+            return new Row(
+                    ValueJson.write(type, entry.value().get()),
+                    SafeText.line(JsonText.compact(ValueJson.write(type, shown))));
+        }
     }
 
     private Reply page(RunningNode node, HistoryQuery<Bytes> query) throws MalformedException {
@@ -93,9 +99,9 @@ final class HistoryCommand implements Remote {
         List<String> lines = new ArrayList<>();
         List<Object> documents = new ArrayList<>();
         for (KeyChange<Bytes> change : page.changes()) {
-            Object value = toJson(node, query, change.value());
-            lines.add(lineOf(change, value));
-            documents.add(documentOf(change, value));
+            Row row = Row.of(node, query, change.value());
+            lines.add(lineOf(change, row.text()));
+            documents.add(documentOf(change, row.json()));
         }
         page.gaps()
                 .forEach(gap ->
@@ -125,12 +131,12 @@ final class HistoryCommand implements Remote {
                                         .toList()));
     }
 
-    private static String lineOf(KeyChange<Bytes> change, Object value) {
+    private static String lineOf(KeyChange<Bytes> change, String value) {
         String origin = change.transaction()
                 .map(id -> "transaction " + id + " from " + change.sender().orElseThrow())
                 .orElse("written by the " + change.origin().name().toLowerCase(Locale.ROOT));
         return "Block " + change.height() + " at " + ValueJson.scalar(change.time()) + ", " + origin + "\n  "
-                + (change.isRemoval() ? "removed" : SafeText.line(JsonText.compact(value)));
+                + value;
     }
 
     /** The same members as in the HTTP API. */

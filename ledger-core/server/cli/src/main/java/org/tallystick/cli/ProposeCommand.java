@@ -141,12 +141,13 @@ final class ProposeCommand implements Remote {
             return Reply.ok("Nothing was proposed: the governors have already made this change.")
                     .with("executed", true);
         }
+        TokenAmounts amounts = new TokenAmounts(node.ledger(), () -> GovernanceContract.ACCOUNT);
         List<EncodedCall> others = new ArrayList<>();
         List<ContractCode> code = new ArrayList<>(program.packagedCode());
         for (List<String> args : ContractCommands.splitAtPlus(changes)) {
             requireExtension(args);
             if (!isRelease(args)) {
-                others.addAll(calls(node, args));
+                others.addAll(calls(node, args, amounts));
             }
             missingCode(node, args).filter(missing -> !code.contains(missing)).ifPresent(code::add);
         }
@@ -294,10 +295,10 @@ final class ProposeCommand implements Remote {
     }
 
     /** Returns the calls for one change. Encodes a call using the on-chain schema, since the node lacks its classes. */
-    private List<EncodedCall> calls(RunningNode node, List<String> args) throws Exception {
+    private List<EncodedCall> calls(RunningNode node, List<String> args, TokenAmounts amounts) throws Exception {
         if (args.get(0).equals("call")) {
             ContractCommands.ParsedOperation call =
-                    ContractCommands.ParsedOperation.of(node, args.subList(1, args.size()), ContractSchema::calls);
+                    ContractCommands.ParsedOperation.of(node, args.subList(1, args.size()), ContractSchema::calls, amounts);
             return List.of(new EncodedCall(call.contract().name(), call.encoded()));
         }
         return encoded(node, builtInCalls(node, args));

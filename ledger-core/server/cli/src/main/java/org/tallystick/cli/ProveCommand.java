@@ -108,7 +108,7 @@ final class ProveCommand implements Remote {
             return ProofRequest.epochs();
         }
         ContractCommands.ParsedOperation query =
-                ContractCommands.ParsedOperation.of(node, args, ContractSchema::queries);
+                ContractCommands.ParsedOperation.of(node, args, ContractSchema::queries, new TokenAmounts(node.ledger()));
         return ProofRequest.answer(query.contract(), query.encoded());
     }
 

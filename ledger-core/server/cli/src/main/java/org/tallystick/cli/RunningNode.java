@@ -1,5 +1,6 @@
 package org.tallystick.cli;
 
+import org.tallystick.internal.schema.LabelRenderer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -260,7 +261,7 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
     Optional<String> declaredReason(Outcome.Reverted why) {
         SchemaDecoder decoder = ledger.state().schemas().get(why.contract().name());
         try {
-            return decoder == null ? Optional.empty() : Optional.of(decoder.describe(why, "en"));
+            return decoder == null ? Optional.empty() : Optional.of(new LabelRenderer(decoder.schema(), "en", new TokenAmounts(ledger)::unitOf).of(decoder.reason(why)));
         } catch (MalformedException e) {
             return Optional.empty();
         }

@@ -145,7 +145,7 @@ class DevnetIT extends Terminal {
         until("n et", "node4", "query counter Total", "7");
         String balance = "query token BalanceOf asset=" + printed("DEMO is\\s+(\\w{64})") + " account="
                 + printed("bob +(\\w{64})");
-        assertThat(shell("./tallystick -d node1 " + balance)).isEqualTo("1000000");
+        assertThat(shell("./tallystick -d node1 " + balance)).isEqualTo("1000000 DEMO");
 
         end(this::pressCtrlC);
         assertThat(devnet.exitValue()).as(output()).isZero();

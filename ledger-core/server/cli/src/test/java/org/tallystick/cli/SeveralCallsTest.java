@@ -3,6 +3,7 @@ package org.tallystick.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.tallystick.contract.governance.GovernanceContract;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -120,6 +121,33 @@ class SeveralCallsTest {
     }
 
     @Test
+    void tokensAreGivenAndShownWithTheirDecimals() {
+        String issue = "token Issue symbol=CHF to=" + account + " amount=";
+        String create = "token CreateAsset symbol=CHF decimals=2 cap=1000.00";
+        assertThat(run("call " + create + " + " + issue + "20", Exit.USAGE)).contains("amount: 20 is ambiguous");
+        run("call " + create + " + " + issue + "20.0", Exit.OK);
+        String asset = " asset=" + TokenContract.assetId(account, "CHF");
+        String burn = "call token Burn" + asset + " amount=";
+        String balance = "query token BalanceOf" + asset + " account=" + account;
+
+        assertThat(run(burn + "7", Exit.USAGE)).contains("7.0 means whole tokens, and 7units the smallest units");
+        run(burn + "7.0", Exit.OK);
+        run(burn + "50units", Exit.OK);
+        assertThat(run(burn + "0.005", Exit.USAGE)).contains("amount: CHF has 2 decimals");
+        assertThat(run(burn + "13.00", Exit.REJECTED)).contains("has 12.50 CHF, but needs 13.00 CHF.");
+
+        assertThat(run(balance, Exit.OK).strip()).isEqualTo("12.50 CHF");
+        assertThat(run(balance + " --json", Exit.OK)).contains("\"value\":\"1250\"");
+        assertThat(run("query token AssetOf" + asset, Exit.OK)).contains("\"cap\":\"1000.00 CHF\"");
+        assertThat(run("call token Burn amount=1.5 asset=" + Hash.ZERO, Exit.USAGE)).contains("no such asset");
+        run("propose call token CreateAsset symbol=CHF decimals=3 + call " + issue + "1.5", Exit.OK);
+        Hash ofGovernors = TokenContract.assetId(GovernanceContract.ACCOUNT, "CHF");
+        assertThat(run("query token BalanceOf asset=" + ofGovernors + " account=" + account, Exit.OK)).contains("1.500 CHF");
+        assertThat(run("propose call token Approve asset=" + ofGovernors + " spender=" + account + " amount=2.5 expiresAt=2999-01-01T00:00:00Z", Exit.OK))
+                .contains("to take up to 2.500 CHF");
+    }
+
+    @Test
     void mapsAndSetsAreGivenAndShownAsJson() {
         String query = "query tally Total counts={\"c\":3,\"b\":2,\"a\":1} skipped=";
 
@@ -137,10 +165,10 @@ class SeveralCallsTest {
 
         String newest = run(history + " --limit 1", Exit.OK);
 
-        assertThat(newest).contains("from " + account, "\"111\"").doesNotContain("\"1\"");
+        assertThat(newest).contains("from " + account, "\"111 OLD\"").doesNotContain("\"1 OLD\"");
         assertThat(run(history + newest.replaceFirst("(?s).*add( --after \\S+).*", "$1"), Exit.OK))
-                .contains("\"1\"")
-                .doesNotContain("\"111\"", "--after");
+                .contains("\"1 OLD\"")
+                .doesNotContain("\"111 OLD\"", "--after");
         assertThat(run("history token assets " + asset + " --json", Exit.OK)).contains("\"TRANSACTION\"", "\"OLD\"");
         assertThat(run("history token assets " + Hash.ZERO, Exit.OK)).contains("never written");
         assertThat(run("history token", Exit.USAGE)).contains("balances asset=HASH account=ACCOUNT", "assets HASH");
@@ -150,7 +178,7 @@ class SeveralCallsTest {
 
         long height = Long.parseLong(newest.replaceFirst("(?s).*Block (\\d+) at.*", "$1"));
         String time = newest.replaceFirst("(?s).*Block \\d+ at (\\S+),.*", "$1");
-        assertThat(run(history + " --as-of " + (height - 1), Exit.OK).strip()).isEqualTo("\"1\"");
+        assertThat(run(history + " --as-of " + (height - 1), Exit.OK).strip()).isEqualTo("\"1 OLD\"");
         assertThat(run(history + " --json --as-of " + time, Exit.OK)).contains("exists", "\"111\"");
         assertThat(run(history + " --as-of 0", Exit.OK)).contains("no value as of block 0");
         assertThat(run(history + " --as-of 999999", Exit.UNKNOWN)).contains("not final yet");

@@ -4,7 +4,7 @@ import { refresh } from './js/page/actions.js';
 import { areUpdatesPaused, drawFrame, showConnection, showLostBlocks } from './js/page/frame.js';
 import { openClient } from './js/page/own-key.js';
 import { drawScreen } from './js/page/router.js';
-import { OWN_KEY, hasStorage, readStatus, session } from './js/page/session.js';
+import { OWN_KEY, forgetAssets, hasStorage, readStatus, session } from './js/page/session.js';
 import { currentSignIn } from './js/page/common-sign-in.js';
 import { Key, LedgerError } from './tallystick.js';
 import { language } from './words.js';
@@ -53,7 +53,7 @@ async function watchBlocks(client, signal, onChange) {
   } catch (error) {
     const { reason } = /** @type {LedgerError} */ (error);
     if (reason === 'LOST_HISTORY' || reason === 'BEHIND') {
-      session.assets.clear();
+      forgetAssets();
       showLostBlocks(reason);
     }
     setTimeout(() => start(), RESTART_MILLIS);

@@ -14,6 +14,7 @@ export { signStatement, signTransaction, verifyStatement } from './js/client/sig
 export { decode, decodeCall, encode, encodeCall } from './js/client/values.js';
 
 /** @typedef {import('./js/client/anchors.js').Anchor} Anchor */
+/** @typedef {import('./js/client/assets.js').Asset} Asset */
 /** @typedef {import('./js/client/claims.js').LogEntry} LogEntry */
 /** @typedef {import('./js/client/client.js').Client} Client */
 /** @typedef {import('./js/client/client.js').ConnectOptions} ConnectOptions */

@@ -4,14 +4,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Strips JSDoc and line comments from the gateway's own modules. Browsers do not need them, and they are a quarter of the download.
+ * Strips JSDoc, line comments and indentation from the gateway's own modules. Browsers do not need them, and they are a quarter of the download.
  *
- * <p>This is not a parser: it would also shorten a template literal with a line that looks like such a comment. The gateway's modules
+ * <p>This is not a parser: it would also change a template literal of several lines. The gateway's modules
  * have none, and an application's files are not given to it.
  */
 final class DocComments {
     private static final Pattern START_OF_LINE = Pattern.compile("(?m)^ */\\*\\*");
     private static final Pattern LINE_COMMENT = Pattern.compile("(?m)^ *//.*$");
+    private static final Pattern INDENTATION = Pattern.compile("(?m)^ +");
     private static final Pattern STYLE_COMMENT = Pattern.compile("(?m)^/\\*[^*\n]*\\*/$");
     private static final String END = "*/";
 
@@ -22,7 +23,7 @@ final class DocComments {
         return STYLE_COMMENT.matcher(sheet).replaceAll("");
     }
 
-    /** Removes comments that occupy entire lines. Preserves line breaks, so line numbers in errors stay correct. */
+    /** Removes indentation, and comments that occupy entire lines. Preserves line breaks, so line numbers in errors stay correct. */
     static String removedFrom(String module) {
         StringBuilder kept = new StringBuilder();
         Matcher start = START_OF_LINE.matcher(module);
@@ -42,6 +43,6 @@ final class DocComments {
             copiedTo = after;
         }
         kept.append(module, copiedTo, module.length());
-        return LINE_COMMENT.matcher(kept).replaceAll("");
+        return INDENTATION.matcher(LINE_COMMENT.matcher(kept).replaceAll("")).replaceAll("");
     }
 }

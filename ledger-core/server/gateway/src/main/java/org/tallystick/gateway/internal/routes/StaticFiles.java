@@ -38,6 +38,7 @@ public final class StaticFiles {
             "/icon.svg",
             "/tallystick.js",
             "/js/client/anchors.js",
+            "/js/client/assets.js",
             "/js/client/attachments.js",
             "/js/client/built-in.js",
             "/js/client/bytes.js",

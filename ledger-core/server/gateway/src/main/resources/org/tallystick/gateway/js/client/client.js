@@ -1,4 +1,5 @@
 // The gateway client. It signs only with trusted schemas, and verifies proofs locally.
+import { assetOf } from './assets.js';
 import { checkCall, withDeposits } from './attachments.js';
 import { isBuiltInSchema, withKnownLabels } from './built-in.js';
 import { fromHex, fromUtf8, toHex, utf8 } from './bytes.js';
@@ -625,6 +626,18 @@ export class Client {
     const proof = await this.#proveValue(`state/${contract}/${stateKey}`, contract, stateKey);
     const valueIn = (/** @type {Schema} */ schema) => proof.value && rowValue(schema, tableName, proof.value);
     return { ...proof, value: valueIn(await this.#schemaThatFits(contract, valueIn)) };
+  }
+
+  /**
+   * Verifies an asset of the built-in token, whose amounts the result parses and formats.
+   * @param {string} id
+   * @returns {Promise<import('./assets.js').Asset>}
+   * @throws {LedgerError} NOT_FOUND; or as `verifyProof` does
+   */
+  async asset(id) {
+    const { value } = await this.proveRow('token', 'assets', id);
+    check(value, `there is no asset ${id}`, 'NOT_FOUND');
+    return assetOf(id, value);
   }
 
   /**

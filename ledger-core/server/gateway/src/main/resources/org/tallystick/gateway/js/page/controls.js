@@ -4,8 +4,8 @@ import { DURATION } from '../client/scalars.js';
 import { keyTypeOf } from '../client/values.js';
 import { disclosure, el, fill, note } from './elements.js';
 import { DECIMAL_SIGN, TIME_UNITS, UNLIMITED, unitOf } from './formats.js';
-import { contentType, fieldsOf, inRecord, title, unitPath, withShownUnit } from './labels.js';
-import { session } from './session.js';
+import { assetPath, contentType, fieldsOf, inRecord, title, unitPath, withShownUnit } from './labels.js';
+import { lookUpNamedAsset, session } from './session.js';
 import { findText, phrase, t } from './texts.js';
 
 /** @import { Field, Schema, ValueType } from '../../tallystick.js' */
@@ -107,7 +107,11 @@ function numberField(type, name) {
     const [whole, fraction = ''] = typed.split(/[.,]/);
     return String(BigInt(whole + fraction.padEnd(digits, '0')));
   };
-  return textField(name, attributes, { hint: unit, parse, suggestions: isLimit(type) ? [[noLimit, noLimit]] : [] });
+  return textField(name, attributes, {
+    hint: unit === t('value.units') ? t('form.smallestParts') : unit,
+    parse,
+    suggestions: isLimit(type) ? [[noLimit, noLimit]] : [],
+  });
 }
 
 /**
@@ -254,31 +258,48 @@ function mapControl(schema, type, name) {
 }
 
 /**
- * A number whose unit depends on another field. It is emptied when its unit changes.
+ * A number whose unit depends on other fields. It is emptied when its unit changes.
  * @param {Schema} schema
  * @param {Field} field
  * @param {string} name
- * @param {SimpleControl} leader of the field with which the path of the unit begins
+ * @param {Map<string, SimpleControl>} leaders by field: the one with which the unit's path begins, and a token's decimals
  * @returns {Control}
  */
-function measuredControl(schema, field, name, leader) {
-  const readUnit = () => {
+function measuredControl(schema, field, name, leaders) {
+  /** @returns {any} */
+  const readOwner = () => {
     try {
-      return inRecord(field, { [String(unitPath(field)?.[0])]: leader.read() }).unit;
+      const values = Array.from(leaders, ([leader, { read }]) => [leader, read()]);
+      return { issuer: session.key?.account, ...Object.fromEntries(values) };
     } catch {
       // A nested record cannot be read until it is filled in.
       return undefined;
     }
   };
-  const unit = { node: el('div'), read: readUnit };
-  let shownUnit = readUnit();
-  leader.node.addEventListener('input', () => {
-    if (shownUnit !== readUnit()) {
-      shownUnit = readUnit();
+  const readType = () => (readOwner() ? inRecord(field, readOwner()) : field);
+  let shown = readType();
+  const unit = { node: el('div'), read: () => shown };
+  const content = dependentControl(unit, (type) => control(schema, type, name));
+  const update = () => {
+    if (shown.unit !== readType().unit) {
+      shown = readType();
       unit.node.dispatchEvent(new Event('input'));
     }
-  });
-  return dependentControl(unit, (fixed) => control(schema, { ...field, unit: fixed ?? field.unit }, name));
+  };
+  const onInput = async () => {
+    update();
+    const named = assetPath(field)?.reduce((value, step) => value?.[step], readOwner());
+    if (named && (await lookUpNamedAsset(named))) {
+      const place = /** @type {HTMLElement} */ (content.node);
+      // What the user has typed meanwhile stays if it still means the same.
+      if (unitOf(shown).digits !== unitOf(readType()).digits || !place.querySelector('input')?.value) {
+        update();
+      }
+      place.dispatchEvent(new Event('input', { bubbles: true })); // makes the form re-read its values
+    }
+  };
+  leaders.forEach(({ node }) => node.addEventListener('input', onInput));
+  return content;
 }
 
 /**
@@ -292,11 +313,15 @@ function recordControl(schema, record, fields, name) {
   const nameOf = (/** @type {Field} */ field) => title(schema, `${record}.${field.name}`);
   const controls = fields.map((field) => control(schema, field, nameOf(field)));
   for (const [index, field] of fields.entries()) {
-    const leading = fields.findIndex((other) => other.name === unitPath(field)?.[0]);
-    if (leading >= 0) {
-      const leader = { node: el('div', controls[leading].node), read: controls[leading].read };
-      controls[leading] = leader;
-      controls[index] = measuredControl(schema, field, nameOf(field), leader);
+    const leaders = new Map();
+    for (const [place, { name: other }] of fields.entries()) {
+      if (other === unitPath(field)?.[0] || (other === 'decimals' && assetPath(field))) {
+        controls[place] = { node: el('div', controls[place].node), read: controls[place].read };
+        leaders.set(other, controls[place]);
+      }
+    }
+    if (leaders.size > 0) {
+      controls[index] = measuredControl(schema, field, nameOf(field), leaders);
     }
   }
   const nodes = controls.map(({ node }) => node);

@@ -59,6 +59,7 @@ export const EN = {
   'value.ownAccount': '{name} (you)',
   'value.allGovernors': 'The governors',
   'value.issuedBy': 'issuer:',
+  'value.units': 'units',
   'value.attachment': '{kind}, stored off-chain',
   'value.keeper': 'The keeper',
   'value.inCall': 'Call {number}:',
@@ -206,6 +207,7 @@ export const EN = {
   'recovery.accepted': 'Accepted in this browser. Try again now.',
 
   // Forms for calls and queries
+  'form.otherDecimals': 'The governors’ asset with this symbol has other decimals than yours. Propose with the CLI.',
   'form.smallestParts': 'in the smallest parts, such as cents',
   'form.send': 'Sign and send',
   'fee.offer': 'This call costs at most {max} {symbol}.',

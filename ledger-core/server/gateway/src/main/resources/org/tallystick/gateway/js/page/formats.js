@@ -117,11 +117,11 @@ export function byteSize(bytes) {
 /**
  * A number's unit and decimal places: `EUR/100` gives `{name: 'EUR', digits: 2}`.
  * @param {ValueType} type
- * @returns {{name: string | undefined, digits: number}}
+ * @returns {{name: string | undefined, digits: number, isToken: boolean}}
  */
 export function unitOf({ unit }) {
-  const fraction = /^(.+)\/1(0{1,18})$/.exec(unit ?? '');
-  return fraction ? { name: fraction[1], digits: fraction[2].length } : { name: unit, digits: 0 };
+  const [, token, name, zeros = ''] = /^(TOKEN:)?(.+?)(?:\/1(0{0,18}))?$/.exec(unit ?? '') ?? [];
+  return { name, digits: zeros.length, isToken: Boolean(token) };
 }
 
 /**
@@ -134,14 +134,15 @@ export function quantity(type, value) {
   if (value === UNLIMITED) {
     return t('common.unlimited');
   }
-  const { name, digits } = unitOf(type);
+  const { name, digits, isToken } = unitOf(type);
   if (!name) {
     return type.type === 'amount' ? number(value) : String(value);
   }
   // Intl parses a decimal string exactly, whereas a number would lose precision above 2^53.
   const decimal = /** @type {`${number}`} */ (`${value}e-${digits}`);
   const precision = { minimumFractionDigits: digits, maximumFractionDigits: digits };
-  if (CURRENCY_CODE.test(name)) {
+  // Any account can name its token EUR, so a token never looks like a currency.
+  if (!isToken && CURRENCY_CODE.test(name)) {
     return new Intl.NumberFormat(LOCALE, { style: 'currency', currency: name, ...precision }).format(decimal);
   }
   return `${new Intl.NumberFormat(LOCALE, precision).format(decimal)} ${name}`;

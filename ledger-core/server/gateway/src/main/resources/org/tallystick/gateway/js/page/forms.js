@@ -4,8 +4,8 @@ import { actionButton, output, secondaryButton } from './actions.js';
 import { control } from './controls.js';
 import { el, facts, fill, link, note } from './elements.js';
 import { blockLink } from './formats.js';
-import { fieldsOf } from './labels.js';
-import { isGovernor, lookUpAssetsIn, session } from './session.js';
+import { fieldsOf, withAssetOf } from './labels.js';
+import { isGovernor, lookUpAssetsIn, lookUpNamedAsset, session } from './session.js';
 import { phrase, t } from './texts.js';
 import { detailsLink, sentence, show, story } from './values.js';
 
@@ -77,6 +77,15 @@ export async function proposeAll(records) {
 }
 
 /**
+ * The form reads an amount with the decimals of the user's own asset, but a proposal issues that of the governors.
+ * @param {any} issue
+ */
+async function hasOtherDecimalsForGovernors({ symbol }) {
+  const own = await lookUpNamedAsset(symbol);
+  return own && own.decimals !== ((await lookUpNamedAsset(symbol, session.governorsAccount))?.decimals ?? 0);
+}
+
+/**
  * @param {string} contract
  * @param {string} name
  * @param {() => object} readFields
@@ -91,9 +100,11 @@ function callButtons(contract, name, readFields, result, canBeProposed) {
   if (!isGovernor() || !canBeProposed) {
     return el('div.row', sendButton);
   }
-  const proposeButton = secondaryButton(t('form.propose'), result, async () =>
-    proposeAll([{ contract, name, value: readFields() }]),
-  );
+  const proposeButton = secondaryButton(t('form.propose'), result, async () => {
+    const value = readFields();
+    const isMisread = contract === 'token' && name === 'Issue' && (await hasOtherDecimalsForGovernors(value));
+    return isMisread ? note('bad', t('form.otherDecimals')) : proposeAll([{ contract, name, value }]);
+  });
   return [el('div.row', sendButton, proposeButton), el('small', t('form.replaces'))];
 }
 
@@ -122,8 +133,12 @@ export function callForm(schema, { name }) {
   const canBeProposed = !holdsAttachment(schema, { type: name }); // only the depositor can reference an attachment
   const buttons = callButtons(contract, name, fields.read, result, canBeProposed);
   const form = el('form', { autocomplete: 'off' }, fields.node, readBack, buttons);
+  const ownAsset = contract === 'token' && name === 'Issue' && { issuer: session.key?.account };
   form.oninput = () =>
-    fill(readBack, form.matches(':valid') && sentence({ contract, name, value: fields.read(), schema }));
+    fill(
+      readBack,
+      form.matches(':valid') && sentence({ contract, name, value: { ...ownAsset, ...fields.read() }, schema }),
+    );
   form.onsubmit = (event) => event.preventDefault();
   return [form, result];
 }
@@ -138,9 +153,12 @@ export function queryForm(schema, { name, answer }) {
   const fields = control(schema, { type: name });
   const result = output();
   const askButton = actionButton(t('form.ask'), result, async () => {
-    const value = await session.client.query(schema.contract, name, fields.read());
+    const query = fields.read();
+    const value = await session.client.query(schema.contract, name, query);
+    await lookUpAssetsIn([query, value]);
     const withoutValue = t(answer.type === 'nothing' ? 'common.yes' : 'common.none');
-    const shown = value == null ? withoutValue : show(schema, answer, value, { whole: true });
+    const shown =
+      value == null ? withoutValue : show(schema, withAssetOf(schema, answer, query), value, { whole: true });
     return note('good', facts([t('common.answer'), shown]));
   });
   return [el('form', fields.node, askButton), result];

@@ -1,6 +1,6 @@
 // Looks up labels and units in a contract's schema.
 import { language } from '../../words.js';
-import { findText } from './texts.js';
+import { findText, t } from './texts.js';
 
 /** @import { Field, Schema, ValueType } from '../../tallystick.js' */
 
@@ -8,6 +8,15 @@ import { findText } from './texts.js';
 
 /** For example `terms.measure: MONEY=EUR/100, USES=uses`. */
 const DEPENDENT_UNIT = /^([\w.]+): (\w+=.+)$/;
+
+/** For example `{asset}`: the path of a token's id, or of its symbol. */
+const ASSET_UNIT = /^\{([\w.]+)\}$/;
+
+/**
+ * The assets whose decimals are proven, by id and by `ISSUER SYMBOL`. Users sign amounts by them.
+ * @type {Map<string, {symbol: string, decimals: number}>}
+ */
+export const provenAssets = new Map();
 
 /** The library adds these to every contract, so they cannot declare a unit. */
 const REASONS_OF_AMOUNTS = ['AmountBelowZero', 'AmountTooLarge'];
@@ -77,12 +86,46 @@ export function fieldsOf(schema, name) {
 }
 
 /**
- * The path of the enum that determines a field's unit, if any.
+ * The path of the field that names the token of an amount, if any.
  * @param {ValueType} type
  * @returns {string[] | undefined}
  */
-export function unitPath({ unit }) {
-  return DEPENDENT_UNIT.exec(unit ?? '')?.[1].split('.');
+export function assetPath({ unit }) {
+  return ASSET_UNIT.exec(unit ?? '')?.[1].split('.');
+}
+
+/**
+ * The path of the enum or asset that determines a field's unit, if any.
+ * @param {ValueType} type
+ * @returns {string[] | undefined}
+ */
+export function unitPath(type) {
+  return assetPath(type) ?? DEPENDENT_UNIT.exec(type.unit ?? '')?.[1].split('.');
+}
+
+/**
+ * The unit of a token, such as `TOKEN:EUR/100`. Without proven decimals, amounts are shown in the smallest units.
+ * @param {string} named an asset's id, or a symbol
+ * @param {{decimals?: unknown, issuer?: string}} [owner] the record, which can give a symbol its decimals or issuer
+ */
+function tokenUnit(named, { decimals, issuer } = {}) {
+  const isDescribed = /^[A-Z][A-Z\d.-]* \d$/.test(`${named} ${decimals}`);
+  const asset = isDescribed
+    ? { symbol: named, decimals: Number(decimals) }
+    : (provenAssets.get(named) ?? provenAssets.get(`${issuer} ${named}`));
+  return `TOKEN:${asset ? `${asset.symbol}/${10 ** asset.decimals}` : t('value.units')}`;
+}
+
+/**
+ * Gives an amount in the contract `token` the asset of the query or key that it belongs to.
+ * @param {OptionalSchema} schema
+ * @param {ValueType} type
+ * @param {any} key
+ * @returns {ValueType}
+ */
+export function withAssetOf(schema, type, key) {
+  const isBalance = schema?.contract === 'token' && type.type === 'amount' && !type.unit;
+  return isBalance ? { ...type, unit: tokenUnit(key?.asset) } : type;
 }
 
 /**
@@ -93,7 +136,7 @@ export function unitPath({ unit }) {
  */
 export function quantityField(schema, record) {
   const fields = fieldsOf(schema, record);
-  return fields?.length === 2 ? fields.find((field) => unitPath(field)?.length === 1) : undefined;
+  return fields?.length === 2 ? fields.find((field) => unitPath(field)?.length === 1 && !assetPath(field)) : undefined;
 }
 
 /**
@@ -108,7 +151,11 @@ export function inRecord(type, owner) {
   if (!path) {
     return type;
   }
-  const prefix = `${path.reduce((value, step) => value?.[step], owner)}=`;
+  const named = path.reduce((value, step) => value?.[step], owner);
+  if (assetPath(type)) {
+    return { ...type, unit: tokenUnit(named, owner ?? {}) };
+  }
+  const prefix = `${named}=`;
   const pairs = DEPENDENT_UNIT.exec(type.unit ?? '')?.[2].split(', ');
   return { ...type, unit: pairs?.find((pair) => pair.startsWith(prefix))?.slice(prefix.length) ?? '' };
 }

@@ -60,6 +60,7 @@ export const NL = {
   'value.ownAccount': '{name} (u)',
   'value.allGovernors': 'Het bestuur',
   'value.issuedBy': 'uitgever:',
+  'value.units': 'eenheden',
   'value.attachment': '{kind}, bewaard naast het grootboek',
   'value.keeper': 'De termijnbewaker',
   'value.inCall': 'Opdracht {number}:',
@@ -214,6 +215,7 @@ export const NL = {
   'recovery.accepted': 'Aanvaard in deze browser. Probeer het nu opnieuw.',
 
   // Forms for calls and queries
+  'form.otherDecimals': 'Dit tegoed heeft bij de bestuurders andere decimalen dan bij u. Stel het voor met de CLI.',
   'form.smallestParts': 'in de kleinste delen, zoals centen',
   'form.send': 'Onderteken en verstuur',
   'fee.offer': 'Deze opdracht kost hoogstens {max} {symbol}.',

@@ -1,5 +1,7 @@
 // The block explorer's session state and persistent browser settings.
 import { LedgerError, contractAccount, fromHex, toHex } from '../../tallystick.js';
+import { assetId } from '../client/assets.js';
+import { assetPath, provenAssets } from './labels.js';
 import { t } from './texts.js';
 
 /** @import { Client, Key, Trust } from '../../tallystick.js' */
@@ -128,6 +130,7 @@ export function acceptLedger(chainId) {
 
 /** Forces a reconnect, to switch keys or to discard everything proven under earlier trust settings. */
 export function reconnect() {
+  forgetAssets();
   dispatchEvent(new Event('keychange'));
 }
 
@@ -181,18 +184,40 @@ export function isGovernor(account = session.key?.account) {
 }
 
 /**
- * Any account can issue a symbol, so the name of an asset includes its issuer.
+ * Looks up an asset's name, which includes its issuer since any account can issue a symbol, and proves its decimals.
  * @param {string} asset its id
  */
 export async function lookUpAsset(asset) {
-  if (session.assets.has(asset) || !shownSchema('token') || !mayRead('token')) {
+  if (provenAssets.has(asset) || !shownSchema('token') || !mayRead('token')) {
     return;
   }
-  const found = await session.client.query('token', 'AssetOf', { asset });
-  if (found) {
-    const issuer = session.names.get(found.issuer) ?? `${found.issuer.slice(0, ISSUER_ID_LENGTH)}…`;
-    session.assets.set(asset, `${found.symbol} (${t('value.issuedBy')} ${issuer})`);
+  const claimed = await session.client.query('token', 'AssetOf', { asset });
+  if (claimed) {
+    const proven = await session.client.asset(asset).catch(() => undefined);
+    const { symbol, issuer } = proven ?? claimed;
+    const issuerName = session.names.get(issuer) ?? `${issuer.slice(0, ISSUER_ID_LENGTH)}…`;
+    session.assets.set(asset, `${symbol} (${t('value.issuedBy')} ${issuerName})`);
+    if (proven) {
+      provenAssets.set(asset, proven).set(`${issuer} ${symbol}`, proven);
+    }
   }
+}
+
+/**
+ * Looks up the asset that a form names. Never fails.
+ * @param {string} named its id, or a symbol of the issuer
+ * @param {string} [issuer]
+ */
+export async function lookUpNamedAsset(named, issuer = session.key?.account) {
+  const id = issuer && /^[A-Z][\w.-]{0,31}$/.test(named) ? await assetId(issuer, named) : named;
+  await lookUpAssetsIn({ asset: id });
+  return provenAssets.get(id);
+}
+
+/** The names of the fields that hold the id of an asset, in any contract. */
+function assetFieldNames() {
+  const fields = [...session.client.contracts.values()].flatMap(({ types }) => Object.values(types).flat());
+  return new Set(['asset', ...fields.map((field) => typeof field === 'object' && assetPath(field)?.at(-1))]);
 }
 
 /**
@@ -200,10 +225,16 @@ export async function lookUpAsset(asset) {
  * @param {unknown} json
  */
 export async function lookUpAssetsIn(json) {
-  const mentions = JSON.stringify(json).matchAll(/"asset":"([0-9a-f]{64})"/g);
-  const assets = new Set(Array.from(mentions, ([, asset]) => asset));
-  const unknown = [...assets].filter((asset) => !session.assets.has(asset));
+  const names = assetFieldNames();
+  const mentions = [...JSON.stringify(json).matchAll(/"(\w+)":"([0-9a-f]{64})"/g)];
+  const assets = new Set(mentions.filter(([, name]) => names.has(name)).map(([, , asset]) => asset));
+  const unknown = [...assets].filter((asset) => !provenAssets.has(asset));
   await Promise.allSettled(unknown.slice(0, MAX_ASSET_LOOKUPS).map(lookUpAsset));
+}
+
+export function forgetAssets() {
+  session.assets.clear();
+  provenAssets.clear();
 }
 
 /**

@@ -8,10 +8,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class DocCommentsTest {
     @Test
-    void commentsGoAndEveryLineKeepsItsNumber() {
+    void commentsAndIndentationGoAndEveryLineKeepsItsNumber() {
         String module = "/** One. */\nconst a = 1;\n  /**\n   * Two.\n   */\n  const b = 2;\n";
 
-        assertThat(DocComments.removedFrom(module)).isEqualTo("\nconst a = 1;\n\n\n\n  const b = 2;\n");
+        assertThat(DocComments.removedFrom(module)).isEqualTo("\nconst a = 1;\n\n\n\nconst b = 2;\n");
     }
 
     @Test
@@ -32,7 +32,7 @@ class DocCommentsTest {
     void codeBetweenACastAndTheNextCommentStays() {
         String cast = "  /** @type {Page} */ (found).draw();\n";
 
-        assertThat(DocComments.removedFrom(cast + "/** Next. */\n")).isEqualTo(cast + "\n");
+        assertThat(DocComments.removedFrom(cast + "/** Next. */\n")).isEqualTo(cast.stripLeading() + "\n");
     }
 
     @ParameterizedTest

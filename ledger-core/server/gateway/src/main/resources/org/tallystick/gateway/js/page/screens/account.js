@@ -3,7 +3,7 @@ import { accountName, lookUpNames } from '../account-names.js';
 import { live, problem } from '../actions.js';
 import { columnsOf } from '../columns.js';
 import { card, commas, el, facts, lines, link } from '../elements.js';
-import { title } from '../labels.js';
+import { inRecord, title } from '../labels.js';
 import { isGovernor, isLimitedReader, read, session, shownSchema } from '../session.js';
 import { phrase, t } from '../texts.js';
 import { show } from '../values.js';
@@ -44,7 +44,11 @@ function roleLine({ key, value }) {
 
 /** @param {{key: {asset: string}, value: string}} row */
 function balanceLine({ key, value }) {
-  return [show(null, { type: 'amount' }, value), ' ', show(null, { type: 'hash' }, key.asset)];
+  return [
+    show(null, inRecord({ type: 'amount', unit: '{asset}' }, key), value),
+    ' · ',
+    show(null, { type: 'hash' }, key.asset),
+  ];
 }
 
 /**

@@ -8,7 +8,7 @@ import { duration, number, time } from '../formats.js';
 import { send } from '../forms.js';
 import { isSameJson } from '../proofs.js';
 import { proposedRelease } from '../releases.js';
-import { isGovernor, read, session, shownSchema } from '../session.js';
+import { isGovernor, lookUpAssetsIn, read, session, shownSchema } from '../session.js';
 import { phrase, t } from '../texts.js';
 import { ABSENT, accountLinks, fields, sentence } from '../values.js';
 
@@ -203,6 +203,7 @@ async function proposalCard(open, threshold, result) {
   const { reason, atHeight } = open.proposal;
   const preview = await readPreview(open.id).catch(missingPreview);
   const calls = await Promise.all(open.proposal.calls.map(decodeProposed));
+  await lookUpAssetsIn(calls.map(({ value }) => value));
   return card(
     phrase('proposal.title', { proposer: accountLink(open.approvals[0]) }),
     calls.map((call) => proposedCall(call, preview, result)),

@@ -5,7 +5,7 @@ import { cellOf, columnsOf, typeIn } from '../columns.js';
 import { control } from '../controls.js';
 import { badge, card, disclosure, el, facts, link, note, table } from '../elements.js';
 import { blockLink, time } from '../formats.js';
-import { title } from '../labels.js';
+import { title, withAssetOf } from '../labels.js';
 import { lookUpAssetsIn, session } from '../session.js';
 import { findText, phrase, t } from '../texts.js';
 import { accountLinks, detailsLink, show } from '../values.js';
@@ -75,14 +75,16 @@ function valueColumns(schema, name) {
  * @param {Column[]} columns
  * @param {KeyChange} change
  * @param {KeyChange | undefined} before
+ * @param {unknown} key
  */
-function valueCells(schema, columns, change, before) {
+function valueCells(schema, columns, change, before, key) {
   return columns.map((column, index) => {
     if (change.removed) {
       return index === 0 && badge('warn', t('history.removed'));
     }
     const value = cellOf(change, column);
-    const shown = show(schema, column.path === 'value' ? column.type : typeIn(change, column), value);
+    const type = column.path === 'value' ? column.type : typeIn(change, column);
+    const shown = show(schema, withAssetOf(schema, type, key), value);
     const hasChanged = before && !before.removed && JSON.stringify(value) !== JSON.stringify(cellOf(before, column));
     return hasChanged && columns.length > 1 ? el('strong', shown) : shown;
   });
@@ -92,13 +94,14 @@ function valueCells(schema, columns, change, before) {
  * @param {Schema} schema
  * @param {string} name
  * @param {KeyChange[]} changes
+ * @param {unknown} key
  */
-function changesTable(schema, name, changes) {
+function changesTable(schema, name, changes, key) {
   const columns = valueColumns(schema, name);
   const rows = changes.map((change, index) => [
     time(change.time),
     change.sender ? accountLinks([change.sender]) : el('span.soft', findText(`history.${change.origin}`)),
-    ...valueCells(schema, columns, change, changes[index + 1]),
+    ...valueCells(schema, columns, change, changes[index + 1], key),
     change.transaction ? detailsLink(change.transaction) : [`${t('common.block')} `, blockLink(change.height)],
   ]);
   const headings = [t('common.time'), t('history.by'), ...columns.map((column) => column.name)];
@@ -135,7 +138,7 @@ async function currentPage(contract, name, key, after) {
     key !== undefined && facts([t('history.key'), show(schema, tableOf(schema, name).key, key)]),
     after && el('p', link(historyPath(contract, name, key), t('history.newest'))),
     ...page.gaps.map((gap) => note('warn', phrase('history.gap', gap))),
-    page.changes.length > 0 && changesTable(schema, name, page.changes),
+    page.changes.length > 0 && changesTable(schema, name, page.changes, key),
     ending(page, (next) => historyPath(contract, name, key, next), !after),
   ];
 }

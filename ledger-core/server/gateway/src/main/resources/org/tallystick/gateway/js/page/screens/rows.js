@@ -7,7 +7,7 @@ import { cellOf, columnsOf, typeIn } from '../columns.js';
 import { choice, control, dependentControl } from '../controls.js';
 import { card, el, facts, link, table } from '../elements.js';
 import { number } from '../formats.js';
-import { title } from '../labels.js';
+import { title, withAssetOf } from '../labels.js';
 import { provenNote } from '../proofs.js';
 import { read, session, shownSchema } from '../session.js';
 import { phrase, t } from '../texts.js';
@@ -115,7 +115,7 @@ function proofButton({ schema: { contract }, name, result }, key) {
     const stateTable = tableOf(schema, name);
     const row = facts(
       [t('common.id'), show(schema, stateTable.key, key)],
-      [t('common.value'), show(schema, stateTable.value, proof.value)],
+      [t('common.value'), show(schema, withAssetOf(schema, stateTable.value, key), proof.value)],
     );
     return provenNote(proof, el('p', t('proof.row')), row);
   });
@@ -131,7 +131,7 @@ function rowsTable(listing, rows) {
   const stateTable = schema.tables.find((candidate) => candidate.name === name);
   const headings = columns.map((column) => sortingLink(listing, column));
   const cells = rows.map((row) => [
-    ...columns.map((column) => show(schema, typeIn(row, column), cellOf(row, column))),
+    ...columns.map((column) => show(schema, withAssetOf(schema, typeIn(row, column), row.key), cellOf(row, column))),
     ...(stateTable
       ? [proofButton(listing, row.key), link(historyPath(schema.contract, name, row.key), t('history.changes'))]
       : [detailsLink(row.transaction)]),
