@@ -62,7 +62,7 @@ class TokenPageIT extends InBrowser {
             for (String path : new String[] {"overview", "accounts/" + family, "contracts/token/balances", "contracts/token/Transferred"}) {
                 go(dutch, path);
                 see(dutch, "12,50 EUR");
-                inspect(dutch, "token-" + path.replaceAll("/.{64}|.*/", ""));
+                inspect(dutch, "token-" + path.replaceAll("/.{64}$|^contracts/token/", ""));
             }
             page.context().close();
             dutch.context().close();

@@ -5,8 +5,12 @@ final class TokenLabels {
     static final String ENGLISH = """
             allowanceOf = look up an allowance
             allowancesOf = allowances that an account has granted
+            approve = grant or change an allowance
             assetOf = look up an asset
             balanceOf = balance of an account
+            expected = expected rest of the current allowance
+            generations = revocations of all allowances
+            transferFrom = transfer within an allowance
             """;
 
     static final String DUTCH = """
@@ -32,11 +36,11 @@ final class TokenLabels {
             createAsset = tegoed maken
             current = huidig
             decimals = decimalen
-            expected = verwacht
+            expected = verwacht restant van de huidige machtiging
             expiresAt = verloopt op
             from = van
             generation = generatie
-            generations = generaties
+            generations = intrekkingen van alle machtigingen
             issue = uitgeven
             issued = uitgegeven
             issuer = uitgever
