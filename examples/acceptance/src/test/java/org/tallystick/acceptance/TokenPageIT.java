@@ -31,7 +31,8 @@ class TokenPageIT extends InBrowser {
     void anAssetIsCreatedIssuedAndTransferredWithItsDecimals() throws Exception {
         HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0).publicScope("");
         SqlProjection lists = SqlProjection.embedded(directory);
-        try (Ledger ledger = Town.node(directory).service(lists).service(gateway).open()) {
+        try (Ledger ledger =
+                Town.node(directory).service(lists).service(gateway).open()) {
             ledger.ready().join();
             Page page = visitor("en", 1_280, gateway.uri().toString());
             go(page, "key");
@@ -55,11 +56,14 @@ class TokenPageIT extends InBrowser {
             send(form);
             see(page, "12.50 EUR was transferred from");
             inspect(page, "token-transfer");
-            assertThat(ledger.query(new TokenContract.BalanceOf(euro, family)).join()).isEqualTo(Amount.of(1250));
+            assertThat(ledger.query(new TokenContract.BalanceOf(euro, family)).join())
+                    .isEqualTo(Amount.of(1250));
 
             await().atMost(Duration.ofSeconds(60)).until(() -> lists.lag().blocks() == 0);
             Page dutch = visitor("nl", 1_280, gateway.uri().toString());
-            for (String path : new String[] {"overview", "accounts/" + family, "contracts/token/balances", "contracts/token/Transferred"}) {
+            for (String path : new String[] {
+                "overview", "accounts/" + family, "contracts/token/balances", "contracts/token/Transferred"
+            }) {
                 go(dutch, path);
                 see(dutch, "12,50 EUR");
                 inspect(dutch, "token-" + path.replaceAll("/.{64}$|^contracts/token/", ""));

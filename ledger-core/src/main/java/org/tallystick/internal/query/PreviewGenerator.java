@@ -1,10 +1,5 @@
 package org.tallystick.internal.query;
 
-import org.tallystick.internal.execution.BuiltInContracts;
-import org.tallystick.model.Hash;
-import org.tallystick.internal.schema.Units;
-import org.tallystick.internal.schema.LabelRenderer;
-import org.tallystick.contract.token.TokenContract;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,16 +21,21 @@ import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.contract.registry.Release;
+import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.code.LoadedCode;
+import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.CallSimulator;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.limiter.ExecutionLimiter;
+import org.tallystick.internal.schema.LabelRenderer;
+import org.tallystick.internal.schema.Units;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.SchemaHistory;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.Outcome;
 import org.tallystick.schema.ContractSchema;
@@ -159,7 +159,9 @@ final class PreviewGenerator {
     }
 
     private Optional<String> unitOfAsset(Hash id) {
-        return BuiltInContracts.token().assets().get(view.head().of(TokenContract.ID), id)
+        return BuiltInContracts.token()
+                .assets()
+                .get(view.head().of(TokenContract.ID), id)
                 .map(asset -> Units.ofToken(asset.symbol(), asset.decimals()));
     }
 

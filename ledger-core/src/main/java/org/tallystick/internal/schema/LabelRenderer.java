@@ -1,13 +1,13 @@
 package org.tallystick.internal.schema;
 
-import org.tallystick.model.Hash;
-import java.util.function.Function;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.FieldType;

@@ -1,16 +1,16 @@
 package org.tallystick.internal.schema;
 
-import org.tallystick.model.Hash;
-import java.util.function.Function;
 import java.math.BigDecimal;
 import java.text.DecimalFormatSymbols;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 import org.tallystick.schema.RecordValue;
 

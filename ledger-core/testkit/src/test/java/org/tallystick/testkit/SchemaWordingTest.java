@@ -21,6 +21,7 @@ import org.tallystick.contract.Statement;
 import org.tallystick.contract.Unit;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
 
 class SchemaWordingTest {
     private static final String DUTCH = """
@@ -89,6 +90,18 @@ class SchemaWordingTest {
         }
     }
 
+    static final class Market extends RecordContract {
+        record Offer(
+                Hash currency,
+                @Unit("{currency}") Amount price,
+                @Unit("{asset}") Amount deposit) implements Call<Void> {}
+
+        Market() {
+            super("market", 1);
+            voidCall(Offer.class, (offer, context) -> {});
+        }
+    }
+
     static List<String> lines() {
         return DUTCH.lines().toList();
     }
@@ -128,6 +141,13 @@ class SchemaWordingTest {
                 .hasMessageContaining("the unit of Pay.tip must name each value");
         assertThatThrownBy(() -> SchemaWording.check(new Unitless(), Set.of("Pay.price", "Pay")))
                 .satisfies(error -> assertThat(error.getMessage()).hasLineCount(2));
+    }
+
+    @Test
+    void theUnitOfATokenMustNameTheFieldWithItsId() {
+        assertThatThrownBy(() -> SchemaWording.check(new Market()))
+                .hasMessageContaining("the unit of Offer.deposit needs an asset id at asset")
+                .hasMessageNotContaining("Offer.price");
     }
 
     @Test

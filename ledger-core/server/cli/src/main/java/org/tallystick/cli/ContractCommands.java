@@ -54,7 +54,10 @@ final class ContractCommands {
          * @param kind selects the calls or the queries of a schema
          */
         static ParsedOperation of(
-                RunningNode node, List<String> args, Function<ContractSchema, List<ContractSchema.Operation>> kind, TokenAmounts amounts)
+                RunningNode node,
+                List<String> args,
+                Function<ContractSchema, List<ContractSchema.Operation>> kind,
+                TokenAmounts amounts)
                 throws MalformedException {
             SchemaDecoder decoder = node.decoder(args.isEmpty() ? "" : args.get(0));
             String name = args.size() > 1 ? args.get(1) : "";
@@ -87,7 +90,8 @@ final class ContractCommands {
 
         /** Formats a result as text, with one line per list item. */
         String formatResult(Bytes bytes, TokenAmounts amounts) throws MalformedException {
-            Object shown = ValueJson.write(operation.answer(), amounts.shown(contract(), value, decoder.answer(value, bytes)));
+            Object shown =
+                    ValueJson.write(operation.answer(), amounts.shown(contract(), value, decoder.answer(value, bytes)));
             return MAX_LONG_PATTERN.matcher(asText(shown)).replaceAll(ValueJson.UNLIMITED);
         }
     }
@@ -269,7 +273,8 @@ final class ContractCommands {
 
         @Override
         public Reply run(RunningNode node) throws MalformedException {
-            TokenAmounts amounts = new TokenAmounts(node.ledger(), () -> signing.at(node).id());
+            TokenAmounts amounts =
+                    new TokenAmounts(node.ledger(), () -> signing.at(node).id());
             for (List<String> callArgs : splitAtPlus(args)) {
                 // validate all calls before depositing anything
                 parseCall(node, callArgs, amounts, draft -> AttachmentArguments.PLACEHOLDER);
@@ -284,7 +289,13 @@ final class ContractCommands {
         private Reply callOne(RunningNode node, ParsedOperation call) throws MalformedException {
             SubmitResult result = succeeded(node, call.contract(), call.encoded());
             Object answer = call.decodeResult(result.resultOrThrow());
-            return reply(node, result, answer == null ? "" : " Result:\n" + call.formatResult(result.resultOrThrow(), new TokenAmounts(node.ledger())), answer);
+            return reply(
+                    node,
+                    result,
+                    answer == null
+                            ? ""
+                            : " Result:\n" + call.formatResult(result.resultOrThrow(), new TokenAmounts(node.ledger())),
+                    answer);
         }
 
         private Reply callAll(RunningNode node, List<ParsedOperation> calls) throws MalformedException {
@@ -297,7 +308,10 @@ final class ContractCommands {
                 Object answer = calls.get(i).decodeResult(encoded.get(i));
                 answers.add(answer);
                 if (answer != null) {
-                    text.append("\nAnswer to call ").append(i + 1).append(":\n").append(calls.get(i).formatResult(encoded.get(i), new TokenAmounts(node.ledger())));
+                    text.append("\nAnswer to call ")
+                            .append(i + 1)
+                            .append(":\n")
+                            .append(calls.get(i).formatResult(encoded.get(i), new TokenAmounts(node.ledger())));
                 }
             }
             return reply(node, result, text.toString(), answers);
@@ -328,12 +342,16 @@ final class ContractCommands {
 
         /** Parses a call, passing its personal records to the depositor. */
         private ParsedOperation parseCall(
-                RunningNode node, List<String> callArgs, TokenAmounts amounts, Function<DepositDraft, Deposit> depositor)
+                RunningNode node,
+                List<String> callArgs,
+                TokenAmounts amounts,
+                Function<DepositDraft, Deposit> depositor)
                 throws MalformedException {
             return ParsedOperation.of(
                     node,
                     AttachmentArguments.deposited(node, callArgs, program::file, depositor),
-                    ContractSchema::calls, amounts);
+                    ContractSchema::calls,
+                    amounts);
         }
 
         private Deposit deposit(RunningNode node, DepositDraft draft) {

@@ -1,6 +1,5 @@
 package org.tallystick.cli;
 
-import org.tallystick.schema.FieldType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +20,7 @@ import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.SafeText;
 import org.tallystick.schema.ContractSchema.Table;
+import org.tallystick.schema.FieldType;
 import org.tallystick.schema.decoder.SchemaDecoder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -78,13 +78,14 @@ final class HistoryCommand implements Remote {
         /** Looks up the schema again, since the value may be of a version that was released during the read. */
         static Row of(RunningNode node, HistoryQuery<Bytes> query, Optional<Bytes> value) throws MalformedException {
             SchemaDecoder latest = node.decoder(query.contract().name());
-            SchemaDecoder.Entry entry =
-                    latest.entry(latest.stateKey(query.table(), query.key()), value).orElseThrow();
+            SchemaDecoder.Entry entry = latest.entry(latest.stateKey(query.table(), query.key()), value)
+                    .orElseThrow();
             if (entry.value().isEmpty()) {
                 return new Row(null, "removed");
             }
             FieldType type = entry.table().value();
-            Object shown = new TokenAmounts(node.ledger()).shown(query.contract(), entry.key(), entry.value().get());
+            Object shown = new TokenAmounts(node.ledger())
+                    .shown(query.contract(), entry.key(), entry.value().get());
             return new Row(
                     ValueJson.write(type, entry.value().get()),
                     SafeText.line(JsonText.compact(ValueJson.write(type, shown))));
@@ -135,8 +136,7 @@ final class HistoryCommand implements Remote {
         String origin = change.transaction()
                 .map(id -> "transaction " + id + " from " + change.sender().orElseThrow())
                 .orElse("written by the " + change.origin().name().toLowerCase(Locale.ROOT));
-        return "Block " + change.height() + " at " + ValueJson.scalar(change.time()) + ", " + origin + "\n  "
-                + value;
+        return "Block " + change.height() + " at " + ValueJson.scalar(change.time()) + ", " + origin + "\n  " + value;
     }
 
     /** The same members as in the HTTP API. */

@@ -297,8 +297,8 @@ final class ProposeCommand implements Remote {
     /** Returns the calls for one change. Encodes a call using the on-chain schema, since the node lacks its classes. */
     private List<EncodedCall> calls(RunningNode node, List<String> args, TokenAmounts amounts) throws Exception {
         if (args.get(0).equals("call")) {
-            ContractCommands.ParsedOperation call =
-                    ContractCommands.ParsedOperation.of(node, args.subList(1, args.size()), ContractSchema::calls, amounts);
+            ContractCommands.ParsedOperation call = ContractCommands.ParsedOperation.of(
+                    node, args.subList(1, args.size()), ContractSchema::calls, amounts);
             return List.of(new EncodedCall(call.contract().name(), call.encoded()));
         }
         return encoded(node, builtInCalls(node, args));

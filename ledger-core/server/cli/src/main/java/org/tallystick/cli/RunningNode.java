@@ -1,6 +1,5 @@
 package org.tallystick.cli;
 
-import org.tallystick.internal.schema.LabelRenderer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +26,7 @@ import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.schema.LabelRenderer;
 import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -261,7 +261,10 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
     Optional<String> declaredReason(Outcome.Reverted why) {
         SchemaDecoder decoder = ledger.state().schemas().get(why.contract().name());
         try {
-            return decoder == null ? Optional.empty() : Optional.of(new LabelRenderer(decoder.schema(), "en", new TokenAmounts(ledger)::unitOf).of(decoder.reason(why)));
+            return decoder == null
+                    ? Optional.empty()
+                    : Optional.of(new LabelRenderer(decoder.schema(), "en", new TokenAmounts(ledger)::unitOf)
+                            .of(decoder.reason(why)));
         } catch (MalformedException e) {
             return Optional.empty();
         }

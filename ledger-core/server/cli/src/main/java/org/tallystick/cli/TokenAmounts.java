@@ -47,9 +47,11 @@ final class TokenAmounts {
     }
 
     private Optional<Asset> asset(Hash id) {
-        return assets.computeIfAbsent(id, unknown -> ledger.state().schemas().containsKey(TokenContract.ID.name())
-                ? ledger.query(new TokenContract.AssetOf(id)).join()
-                : Optional.empty());
+        return assets.computeIfAbsent(
+                id,
+                unknown -> ledger.state().schemas().containsKey(TokenContract.ID.name())
+                        ? ledger.query(new TokenContract.AssetOf(id)).join()
+                        : Optional.empty());
     }
 
     /**
@@ -63,10 +65,12 @@ final class TokenAmounts {
         String symbol = given.get(".symbol");
         String decimals = given.get(".decimals");
         if (contract.equals(TokenContract.ID) && symbol != null && decimals != null) {
-            var create = new TokenContract.CreateAsset(symbol, (Integer) ValueJson.parse(FieldType.Basic.INT, decimals), Optional.empty());
+            var create = new TokenContract.CreateAsset(
+                    symbol, (Integer) ValueJson.parse(FieldType.Basic.INT, decimals), Optional.empty());
             assets.put(
                     TokenContract.assetId(sender.get(), symbol),
-                    Optional.of(new Asset(sender.get(), symbol, create.decimals(), create.cap(), Amount.ZERO, Amount.ZERO)));
+                    Optional.of(new Asset(
+                            sender.get(), symbol, create.decimals(), create.cap(), Amount.ZERO, Amount.ZERO)));
         }
         toUnits("", call, given);
     }
@@ -94,9 +98,10 @@ final class TokenAmounts {
 
     private Optional<Asset> assetNamed(String idOrSymbol) {
         try {
-            return asset(idOrSymbol.length() == 2 * Hash.SIZE
-                    ? (Hash) ValueJson.parse(FieldType.Basic.HASH, idOrSymbol)
-                    : TokenContract.assetId(sender.get(), idOrSymbol));
+            return asset(
+                    idOrSymbol.length() == 2 * Hash.SIZE
+                            ? (Hash) ValueJson.parse(FieldType.Basic.HASH, idOrSymbol)
+                            : TokenContract.assetId(sender.get(), idOrSymbol));
         } catch (IllegalArgumentException malformed) { // reported with the field that names the asset
             return Optional.empty();
         }
@@ -110,8 +115,9 @@ final class TokenAmounts {
         } else if (asset.isEmpty() || text.equals(ValueJson.UNLIMITED)) {
             return text;
         } else if (asset.get().decimals() > 0 && text.matches("0*[1-9][0-9]*")) {
-            throw new IllegalArgumentException(field + ": " + text + " is ambiguous, since " + asset.get().symbol()
-                    + " has decimals; " + text + ".0 means whole tokens, and " + text + UNITS + " the smallest units");
+            throw new IllegalArgumentException(
+                    field + ": " + text + " is ambiguous, since " + asset.get().symbol() + " has decimals; " + text
+                            + ".0 means whole tokens, and " + text + UNITS + " the smallest units");
         }
         try {
             return asset.get().parse(text).toString();
@@ -142,7 +148,8 @@ final class TokenAmounts {
         } else if (value instanceof RecordValue record) {
             List<Object> values = new ArrayList<>();
             for (RecordType.Field field : record.type().fields()) {
-                values.add(shown(record.values().get(values.size()), record, field.unit().flatMap(Units::assetPath)));
+                values.add(shown(
+                        record.values().get(values.size()), record, field.unit().flatMap(Units::assetPath)));
             }
             return new RecordValue(record.type(), values);
         }

@@ -3,7 +3,6 @@ package org.tallystick.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import org.tallystick.contract.governance.GovernanceContract;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -43,6 +42,7 @@ import org.tallystick.contract.approvals.ApprovalsContract.Run;
 import org.tallystick.contract.approvals.ApprovalsContract.Step;
 import org.tallystick.contract.approvals.ApprovalsContract.StepResult;
 import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.AccountId;
@@ -139,11 +139,16 @@ class SeveralCallsTest {
         assertThat(run(balance, Exit.OK).strip()).isEqualTo("12.50 CHF");
         assertThat(run(balance + " --json", Exit.OK)).contains("\"value\":\"1250\"");
         assertThat(run("query token AssetOf" + asset, Exit.OK)).contains("\"cap\":\"1000.00 CHF\"");
-        assertThat(run("call token Burn amount=1.5 asset=" + Hash.ZERO, Exit.USAGE)).contains("no such asset");
+        assertThat(run("call token Burn amount=1.5 asset=" + Hash.ZERO, Exit.USAGE))
+                .contains("no such asset");
         run("propose call token CreateAsset symbol=CHF decimals=3 + call " + issue + "1.5", Exit.OK);
         Hash ofGovernors = TokenContract.assetId(GovernanceContract.ACCOUNT, "CHF");
-        assertThat(run("query token BalanceOf asset=" + ofGovernors + " account=" + account, Exit.OK)).contains("1.500 CHF");
-        assertThat(run("propose call token Approve asset=" + ofGovernors + " spender=" + account + " amount=2.5 expiresAt=2999-01-01T00:00:00Z", Exit.OK))
+        assertThat(run("query token BalanceOf asset=" + ofGovernors + " account=" + account, Exit.OK))
+                .contains("1.500 CHF");
+        assertThat(run(
+                        "propose call token Approve asset=" + ofGovernors + " spender=" + account
+                                + " amount=2.5 expiresAt=2999-01-01T00:00:00Z",
+                        Exit.OK))
                 .contains("to take up to 2.500 CHF");
     }
 
