@@ -25,7 +25,7 @@ const SCHEMA_HASHES = new Map([
 const LABEL_HASHES = new Map([
   ['access', '7eb56bdc25a9468932fa72ef6cfd3fc9a7e86704f2da13c53d6c171a8c9d8423'],
   ['accounts', '5f98c0d1e0cef88fab9f2c36deda77077357fe0e84bcfa5ccf1869fd364765ad'],
-  ['approvals', 'dd695c42e8d08018b2c4e8283fbf23fc755baba86c577b8171020163b77cd00b'],
+  ['approvals', '4401359efd64d55a6e3d8aaed410743931a389b4962add6d61d4353bf5015a64'],
   ['attachments', 'a970a20a2af66059c00be71553642fab6eadde9b6e6fcfc71e0d1feeb1ba8a6b'],
   ['batch', '146967cb3003d4da8ca00a3d307c1e6bf71e3e74729620dfaaff95903a0c4b75'],
   ['bridge', '1e898def9043e7470dc713f9dd91d85303b430b77d40602445921cac6d420ff1'],
