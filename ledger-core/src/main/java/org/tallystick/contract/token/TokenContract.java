@@ -49,8 +49,6 @@ public final class TokenContract extends RecordContract {
     public static final int PAGE_SIZE = 100;
 
     private static final Bytes ASSET_TAG = Bytes.utf8("tallystick/asset");
-    private static final String OF_ASSET = "{asset}";
-    private static final String OF_SYMBOL = "{symbol}";
 
     /**
      * Creates an asset of the sender, without supply, and returns its id. Its decimals and cap never change.
@@ -65,7 +63,7 @@ public final class TokenContract extends RecordContract {
     public record CreateAsset(
             @MaxBytes(32) String symbol,
             int decimals,
-            @Unit(OF_SYMBOL) Optional<Amount> cap) implements Call<Hash> {
+            @Unit("{symbol}") Optional<Amount> cap) implements Call<Hash> {
         /** Checks symbol, decimals and cap. */
         public CreateAsset {
             requireSymbol(symbol);
@@ -89,7 +87,7 @@ public final class TokenContract extends RecordContract {
     public record Issue(
             @MaxBytes(32) String symbol,
             AccountId to,
-            @Unit(OF_SYMBOL) Amount amount) implements Call<Hash> {
+            @Unit("{symbol}") Amount amount) implements Call<Hash> {
         /** Checks symbol and amount. */
         public Issue {
             requireSymbol(symbol);
@@ -110,7 +108,7 @@ public final class TokenContract extends RecordContract {
     public record Transfer(
             Hash asset,
             AccountId to,
-            @Unit(OF_ASSET) Amount amount,
+            @Unit("{asset}") Amount amount,
             @MaxBytes(1024) Bytes memo) implements Call<Void> {
         /** Checks the amount. */
         public Transfer {
@@ -141,9 +139,9 @@ public final class TokenContract extends RecordContract {
     public record Approve(
             Hash asset,
             AccountId spender,
-            @Unit(OF_ASSET) Amount amount,
+            @Unit("{asset}") Amount amount,
             Instant expiresAt,
-            @Unit(OF_ASSET) Optional<Amount> expected)
+            @Unit("{asset}") Optional<Amount> expected)
             implements Call<Void> {
         /** Replaces the earlier allowance, whatever is left of it. */
         public Approve(Hash asset, AccountId spender, Amount amount, Instant expiresAt) {
@@ -164,7 +162,7 @@ public final class TokenContract extends RecordContract {
             Hash asset,
             AccountId from,
             AccountId to,
-            @Unit(OF_ASSET) Amount amount) implements Call<Void> {
+            @Unit("{asset}") Amount amount) implements Call<Void> {
         /** Checks the amount. */
         public TransferFrom {
             requirePositive(amount);
@@ -186,7 +184,7 @@ public final class TokenContract extends RecordContract {
     @Label(in = "en", value = "Burn {amount}. Asset: {asset}.")
     @Label(in = "nl", value = "Vernietig {amount}. Tegoed: {asset}.")
     @Experimental
-    public record Burn(Hash asset, @Unit(OF_ASSET) Amount amount) implements Call<Void> {
+    public record Burn(Hash asset, @Unit("{asset}") Amount amount) implements Call<Void> {
         /** Checks the amount. */
         public Burn {
             requirePositive(amount);
@@ -226,7 +224,7 @@ public final class TokenContract extends RecordContract {
             AccountId issuer,
             @MaxBytes(32) String symbol,
             int decimals,
-            @Unit(OF_ASSET) Optional<Amount> cap)
+            @Unit("{asset}") Optional<Amount> cap)
             implements Event {}
 
     /** An amount was minted; {@code supply} is the new total supply. */
@@ -236,8 +234,8 @@ public final class TokenContract extends RecordContract {
     public record Issued(
             Hash asset,
             AccountId to,
-            @Unit(OF_ASSET) Amount amount,
-            @Unit(OF_ASSET) Amount supply) implements Event {}
+            @Unit("{asset}") Amount amount,
+            @Unit("{asset}") Amount supply) implements Event {}
 
     /** An amount was transferred, by its owner or by a spender. */
     @Label(in = "en", value = "{amount} was transferred from {from} to {to}. Asset: {asset}.")
@@ -247,7 +245,7 @@ public final class TokenContract extends RecordContract {
             Hash asset,
             AccountId from,
             AccountId to,
-            @Unit(OF_ASSET) Amount amount) implements Event {}
+            @Unit("{asset}") Amount amount) implements Event {}
 
     /** An allowance was set, or revoked if the amount is zero. */
     @Label(in = "en", value = "{owner} allowed {spender} to take up to {amount} until {expiresAt}. Asset: {asset}.")
@@ -260,7 +258,7 @@ public final class TokenContract extends RecordContract {
             Hash asset,
             AccountId owner,
             AccountId spender,
-            @Unit(OF_ASSET) Amount amount,
+            @Unit("{asset}") Amount amount,
             Instant expiresAt) implements Event {}
 
     /** An account revoked all its allowances. */
@@ -276,8 +274,8 @@ public final class TokenContract extends RecordContract {
     public record Burned(
             Hash asset,
             AccountId from,
-            @Unit(OF_ASSET) Amount amount,
-            @Unit(OF_ASSET) Amount supply) implements Event {}
+            @Unit("{asset}") Amount amount,
+            @Unit("{asset}") Amount supply) implements Event {}
 
     /** The asset does not exist. */
     @Label(in = "en", value = "Asset {asset} does not exist.")
@@ -297,7 +295,7 @@ public final class TokenContract extends RecordContract {
     @Label(in = "en", value = "The cap allows only {available} more to be issued.")
     @Label(in = "nl", value = "Binnen het plafond kan nog maar {available} worden uitgegeven.")
     @Experimental
-    public record CapExceeded(Hash asset, @Unit(OF_ASSET) Amount available) implements Reason {}
+    public record CapExceeded(Hash asset, @Unit("{asset}") Amount available) implements Reason {}
 
     /** An account's balance is too low. */
     @Label(in = "en", value = "{account} has {available}, but needs {needed}.")
@@ -306,8 +304,8 @@ public final class TokenContract extends RecordContract {
     public record InsufficientBalance(
             Hash asset,
             AccountId account,
-            @Unit(OF_ASSET) Amount available,
-            @Unit(OF_ASSET) Amount needed) implements Reason {}
+            @Unit("{asset}") Amount available,
+            @Unit("{asset}") Amount needed) implements Reason {}
 
     /** An allowance is too small; {@code available} is zero if there is none. */
     @Label(in = "en", value = "{owner} allows {spender} to take {available}, but {needed} is needed.")
@@ -317,8 +315,8 @@ public final class TokenContract extends RecordContract {
             Hash asset,
             AccountId owner,
             AccountId spender,
-            @Unit(OF_ASSET) Amount available,
-            @Unit(OF_ASSET) Amount needed)
+            @Unit("{asset}") Amount available,
+            @Unit("{asset}") Amount needed)
             implements Reason {}
 
     /** The allowance that is used or granted has expired. */
@@ -332,7 +330,7 @@ public final class TokenContract extends RecordContract {
     @Label(in = "nl", value = "De machtiging is veranderd; er is nog {current} over.")
     @Experimental
     public record AllowanceChanged(
-            Hash asset, @Unit(OF_ASSET) Amount current) implements Reason {}
+            Hash asset, @Unit("{asset}") Amount current) implements Reason {}
 
     /**
      * An asset's stored metadata. Any account can use any symbol, so only the id or the issuer identifies an asset.
@@ -346,9 +344,9 @@ public final class TokenContract extends RecordContract {
             AccountId issuer,
             String symbol,
             int decimals,
-            @Unit(OF_SYMBOL) Optional<Amount> cap,
-            @Unit(OF_SYMBOL) Amount supply,
-            @Unit(OF_SYMBOL) Amount burned) {
+            @Unit("{symbol}") Optional<Amount> cap,
+            @Unit("{symbol}") Amount supply,
+            @Unit("{symbol}") Amount burned) {
         /** An asset without decimals or cap, of which nothing was burned. */
         public Asset(AccountId issuer, String symbol, Amount supply) {
             this(issuer, symbol, 0, Optional.empty(), supply, Amount.ZERO);
@@ -398,7 +396,7 @@ public final class TokenContract extends RecordContract {
      */
     @Experimental
     public record Allowance(
-            Hash asset, AccountId spender, @Unit(OF_ASSET) Amount amount, Instant expiresAt) {}
+            Hash asset, AccountId spender, @Unit("{asset}") Amount amount, Instant expiresAt) {}
 
     /** Table key for a balance. */
     public record Holding(Hash asset, AccountId account) {}
