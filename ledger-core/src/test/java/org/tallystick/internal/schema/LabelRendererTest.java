@@ -80,6 +80,6 @@ class LabelRendererTest {
                 List.of(),
                 List.of(),
                 new TreeMap<>(Map.of("nl", LabelLines.parse(labels))));
-        return new LabelRenderer(schema, "nl").of(record);
+        return new LabelRenderer(schema, "nl", asset -> Optional.empty()).of(record);
     }
 }
