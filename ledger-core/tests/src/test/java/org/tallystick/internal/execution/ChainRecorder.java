@@ -183,6 +183,10 @@ final class ChainRecorder {
         return now;
     }
 
+    ContractSet contracts() {
+        return replay.contracts();
+    }
+
     BlockState head() {
         return replay.head();
     }
