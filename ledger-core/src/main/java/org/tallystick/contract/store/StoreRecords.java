@@ -80,7 +80,11 @@ public final class StoreRecords {
      * @throws IllegalArgumentException unless it has 1 to {@link #MAX_NAME} ASCII letters, digits, '.', '_', '-' and '/'
      */
     public static String requireName(String name) {
-        if (name.isEmpty() || name.length() > MAX_NAME || !name.chars().allMatch(StoreRecords::isAllowedInName)) {
+        boolean isValid = !name.isEmpty() && name.length() <= MAX_NAME;
+        for (int i = 0; isValid && i < name.length(); i++) {
+            isValid = isAllowedInName(name.charAt(i));
+        }
+        if (!isValid) {
             throw new IllegalArgumentException("the name of a log or store has 1 to " + MAX_NAME
                     + " of a-z, A-Z, 0-9, '.', '_', '-', '/'; this has not: " + TextBounds.quoted(name, MAX_NAME));
         }

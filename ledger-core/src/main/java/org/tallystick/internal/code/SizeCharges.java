@@ -120,9 +120,9 @@ final class SizeCharges {
         }
         if (charge == Charge.ARITHMETIC) {
             arithmetic(operands);
-        } else if (charge == Charge.HEAVY) {
+        } else if (charge == Charge.HEAVY || charge == Charge.HEAVY_DEEP) {
             loadLimiter();
-            sum(operands, "shallowSize");
+            sum(operands, charge == Charge.HEAVY ? "shallowSize" : "deepSize");
             call("compute", "(J)V");
         } else if (charge != Charge.LINK) {
             chargeOperands(charge, name, operands, arguments);

@@ -79,6 +79,7 @@ final class ContractCallContext implements SystemContext, BridgeContext {
     private final ResourceMeter meter;
     private final StateKeys.Hasher hasher;
     private final List<ContractEvent> events;
+    private AccountId self; // derived on first use
     private HashedKey lastKey; // a contract usually writes the key that it just read
     private Optional<Decision> decision = Optional.empty(); // set in the context that makes the decision's calls
     private boolean isAttachmentCall;
@@ -190,7 +191,10 @@ final class ContractCallContext implements SystemContext, BridgeContext {
 
     @Override
     public AccountId self() {
-        return contract.account();
+        if (self == null) {
+            self = contract.account();
+        }
+        return self;
     }
 
     @Override
@@ -443,7 +447,7 @@ final class ContractCallContext implements SystemContext, BridgeContext {
                 throw LibraryReverts.of("call-too-deep");
             }
             Bytes result = run(call);
-            meter.read(result.size());
+            meter.read(call.size() + result.size()); // unlike a transaction's, both are encoded and decoded here
             return result;
         } catch (ContractRevert e) {
             throw e.from(contract).through(path);

@@ -9,6 +9,7 @@ class TextBoundsTest {
     @Test
     void bytesAreCountedAndNotCharacters() {
         TextBounds.requireUtf8("😀", 4, 4, "a name");
+        TextBounds.requireUtf8("\u007f\u0080\u07ff\u0800\uffff", 11, 11, "a name");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> TextBounds.requireUtf8("ëë", 1, 3, "a name"))
                 .withMessageStartingWith("a name has 1 to 3 bytes of UTF-8, not 4");

@@ -8,6 +8,8 @@ public enum Charge {
     SIZE,
     /** Like {@link #SIZE}, for a member that computes rather than copies: a fixed price, and one more step per byte. */
     HEAVY,
+    /** Like {@link #HEAVY}, but includes the operands' contents recursively. */
+    HEAVY_DEEP,
     /** Like {@link #SIZE}, but includes the elements' contents recursively. */
     DEEP,
     /** Like {@link #DEEP}, but excludes the receiver. */

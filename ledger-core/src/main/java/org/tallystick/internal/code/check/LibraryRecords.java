@@ -34,7 +34,9 @@ final class LibraryRecords {
     private static final String MODEL = "org/tallystick/model/";
     private static final Set<String> CALLABLE_PACKAGES =
             Set.of("org.tallystick.contract.token", "org.tallystick.contract.store");
-    private static final Member CONSTRUCTOR = new Member(true, Charge.SIZE, Condition.ALWAYS);
+
+    /** A constructor may validate all that its arguments contain, such as the texts of a batch. */
+    private static final Member CONSTRUCTOR = new Member(true, Charge.HEAVY_DEEP, Condition.ALWAYS);
 
     private LibraryRecords() {}
 

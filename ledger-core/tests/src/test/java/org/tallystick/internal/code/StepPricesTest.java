@@ -18,6 +18,7 @@ class StepPricesTest {
             import java.time.*;
             import java.util.stream.*;
             import org.tallystick.codec.*;
+            import org.tallystick.contract.store.*;
             final class Priced extends RecordContract {
                 record Ask(@MaxBytes(32) String name) implements Query<Long> {}
                 static final List<Integer> NUMBERS = IntStream.range(0, 1000).boxed().toList();
@@ -36,6 +37,8 @@ class StepPricesTest {
                     try { return 1 / zero; } catch (ArithmeticException e) { return e; }
                 }
                 static final String LONG = "a".repeat(40000);
+                static final List<LogContract.NewEntry> ENTRIES =
+                        List.of(new LogContract.NewEntry(Content.of(LONG), Optional.empty(), Optional.empty()));
                 static final List<String> KEYS = List.of(LONG + 1, LONG + 2, LONG + 3);
                 static final SortedSet<String> CONSTANT = Collections.unmodifiableSortedSet(new TreeSet<>(KEYS));
                 static <M extends Map<String, Integer>> M filled(M map) {
@@ -78,6 +81,10 @@ class StepPricesTest {
                         case "printNumber" -> "" + LARGE;
                         case "wrapNumber" -> new BigDecimal(LARGE);
                         case "printInstant" -> "" + Instant.MAX;
+                        case "account" -> new ContractId("a").account();
+                        case "checkName" -> new LogContract.Get("a", 0);
+                        case "checkBatch" -> new LogContract.AppendAll(
+                                "a", ENTRIES, Bytes.copyOf(new byte[16]), Optional.empty());
                         case "parseDecimal" -> Decimal.parse("1");
                         default -> null;
                     };
@@ -109,6 +116,9 @@ class StepPricesTest {
         "printNumber, 100000",
         "wrapNumber, 100000",
         "printInstant, 100",
+        "account, 100",
+        "checkName, 100",
+        "checkBatch, 40000",
         "parseDecimal, 100"
     })
     void slowWorkHasItsPrice(String name, long minSteps) throws Exception {
