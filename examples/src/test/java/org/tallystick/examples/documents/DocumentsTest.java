@@ -39,6 +39,7 @@ class DocumentsTest {
             "start/block-explorer.md",
             "start/attachments.md",
             "start/several-calls.md",
+            "start/contracts-that-call-contracts.md",
             "start/history.md",
             "start/sql.md",
             "start/remote-client.md",

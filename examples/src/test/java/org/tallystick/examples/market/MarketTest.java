@@ -26,7 +26,8 @@ import org.tallystick.testkit.ContractTestHarness;
 /** The examples of contracts-that-call-contracts.md, in the test harness. */
 @Tag("slow")
 class MarketTest {
-    private final ContractTestHarness harness = new ContractTestHarness(new ItemRegistry(), new Escrow(), new Auction());
+    private final ContractTestHarness harness =
+            new ContractTestHarness(new ItemRegistry(), new Escrow(), new Auction());
     private final AccountId escrow = new ContractId("escrow").account();
     private final AccountId auction = new ContractId("auction").account();
     private final AccountId seller = harness.account("seller");
@@ -54,7 +55,9 @@ class MarketTest {
     }
 
     private Reason reasonOf(AccountId sender, Call<?> call) {
-        return catchThrowableOfType(ContractRevert.class, () -> harness.call(sender, call)).reason().orElseThrow();
+        return catchThrowableOfType(ContractRevert.class, () -> harness.call(sender, call))
+                .reason()
+                .orElseThrow();
     }
 
     private Price price(long cents) {

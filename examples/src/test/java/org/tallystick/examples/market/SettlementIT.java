@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,7 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.ContractCode;
@@ -69,11 +70,15 @@ class SettlementIT {
         connect(Duration.ZERO);
         AccountClient bank = ledger.account(cluster.accountKey("bank"));
 
-        asset = bank.call(new TokenContract.CreateAsset("EUR", 2, Optional.empty())).join().value();
+        asset = bank.call(new TokenContract.CreateAsset("EUR", 2, Optional.empty()))
+                .join()
+                .value();
         euro = ledger.query(new TokenContract.AssetOf(asset)).join().orElseThrow();
-        bank.call(new TokenContract.Issue("EUR", buyer.id(), euro.parse("100.00"))).join();
+        bank.call(new TokenContract.Issue("EUR", buyer.id(), euro.parse("100.00")))
+                .join();
 
-        bank.call(new TokenContract.Issue("EUR", rival.id(), euro.parse("100.00"))).join();
+        bank.call(new TokenContract.Issue("EUR", rival.id(), euro.parse("100.00")))
+                .join();
     }
 
     /** Starts or restarts all nodes, and connects a new client. Their clocks are ahead by a duration. */
@@ -108,7 +113,7 @@ class SettlementIT {
 
     @Test
     void tradesAndAnAuctionSurviveAnUpgradeAndAPauseOfTheRegistry() throws Exception {
-        Instant deadline = Instant.now().plus(Duration.ofHours(1));
+        Instant deadline = Instant.now().plus(Duration.ofHours(1)).truncatedTo(ChronoUnit.MILLIS);
         long bicycle = mint("a bicycle");
         sell(bicycle, deadline);
         assertThat(ownerOf(bicycle)).isEqualTo(buyer.id());
@@ -142,8 +147,12 @@ class SettlementIT {
                 .map(this::balanceOf)
                 .containsExactly("62.50 EUR", "37.50 EUR", "100.00 EUR", "0.00 EUR", "0.00 EUR");
         List<Long> transferred = new CopyOnWriteArrayList<>();
-        ledger.subscribe(ItemRegistry.Transferred.class, ChainCursor.START, event -> transferred.add(event.event().item()));
-        await().atMost(Duration.ofMinutes(2)).until(() -> transferred.equals(List.of(bicycle, painting, piano, painting)));
+        ledger.subscribe(
+                ItemRegistry.Transferred.class,
+                ChainCursor.START,
+                event -> transferred.add(event.event().item()));
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> transferred.equals(List.of(bicycle, painting, piano, painting)));
         cluster.awaitSameHead();
     }
 
@@ -155,7 +164,13 @@ class SettlementIT {
         Escrow.Buy buy = new Escrow.Buy(seller.id(), item, price, deadline);
         long trade = buyer.call(CallBatch.of(allow, buy)).join().value().of(buy);
 
-        seller.call(CallBatch.of(new ItemRegistry.Approve(item, Optional.of(escrow)), new Escrow.Deliver(trade))).join();
+        seller.call(CallBatch.of(new ItemRegistry.Approve(item, Optional.of(escrow)), new Escrow.Deliver(trade)))
+                .join();
+    }
+
+    /** The ledger's instants are whole milliseconds. */
+    private static Instant in(Duration time) {
+        return Instant.now().plus(time).truncatedTo(ChronoUnit.MILLIS);
     }
 
     private long mint(String description) {
@@ -165,26 +180,35 @@ class SettlementIT {
     /** Opens a trade that the seller only has to deliver. */
     private long agree(long item, Instant deadline) {
         Amount amount = euro.parse("20.00");
-        buyer.call(new TokenContract.Approve(asset, ESCROW.account(), amount, deadline)).join();
-        seller.call(new ItemRegistry.Approve(item, Optional.of(ESCROW.account()))).join();
-        return buyer.call(new Escrow.Buy(seller.id(), item, new Price(asset, amount), deadline)).join().value();
+        buyer.call(new TokenContract.Approve(asset, ESCROW.account(), amount, deadline))
+                .join();
+        seller.call(new ItemRegistry.Approve(item, Optional.of(ESCROW.account())))
+                .join();
+        return buyer.call(new Escrow.Buy(seller.id(), item, new Price(asset, amount), deadline))
+                .join()
+                .value();
     }
 
     private long offer(long item, Instant endsAt) {
-        seller.call(new ItemRegistry.Approve(item, Optional.of(AUCTION.account()))).join();
-        return seller.call(new Auction.Offer(item, new Price(asset, euro.parse("10")), endsAt)).join().value();
+        seller.call(new ItemRegistry.Approve(item, Optional.of(AUCTION.account())))
+                .join();
+        return seller.call(new Auction.Offer(item, new Price(asset, euro.parse("10")), endsAt))
+                .join()
+                .value();
     }
 
     private void bid(AccountClient bidder, long lot, String amount) {
         Price price = new Price(asset, euro.parse(amount));
-        Instant expiry = Instant.now().plus(Duration.ofMinutes(30));
-        bidder.call(CallBatch.of(new TokenContract.Approve(asset, AUCTION.account(), price.amount(), expiry), new Auction.Bid(lot, price)))
+        Instant expiry = in(Duration.ofMinutes(30));
+        bidder.call(CallBatch.of(
+                        new TokenContract.Approve(asset, AUCTION.account(), price.amount(), expiry),
+                        new Auction.Bid(lot, price)))
                 .join();
     }
 
     private void deliverAfterAPause(long trade) {
         AccessContract.Veto veto = new AccessContract.Veto(ITEMS.name(), "");
-        Instant until = Instant.now().plus(Duration.ofDays(1));
+        Instant until = in(Duration.ofDays(1));
         cluster.decide(new AccessContract.Stop(veto, new AccessContract.Halt("Transfer", "audit", until)));
         RevertedException paused = revertOf(seller, new Escrow.Deliver(trade));
         assertThat(paused.code()).isEqualTo("Stopped");
@@ -215,18 +239,23 @@ class SettlementIT {
 
         Ledger node = cluster.node(0);
         ContractCode code = LedgerGovernance.codeIn(jar).get(0);
-        Release release = node.governance().upload(node.account(cluster.governorKey(0)), code).join();
+        Release release = node.governance()
+                .upload(node.account(cluster.governorKey(0)), code)
+                .join();
         cluster.decide(release.withGracePeriod(Duration.ZERO));
         await().atMost(Duration.ofMinutes(2))
-                .until(() -> node.query(new RegistryContract.AllVersions()).join().versionOf(ITEMS.name()) == 2);
+                .until(() ->
+                        node.query(new RegistryContract.AllVersions()).join().versionOf(ITEMS.name()) == 2);
     }
 
     private static void run(String tool, String... arguments) {
-        assertThat(ToolProvider.findFirst(tool).orElseThrow().run(System.out, System.err, arguments)).isZero();
+        assertThat(ToolProvider.findFirst(tool).orElseThrow().run(System.out, System.err, arguments))
+                .isZero();
     }
 
     private static RevertedException revertOf(AccountClient sender, Call<?> call) {
-        return (RevertedException) catchThrowableOfType(CompletionException.class, sender.call(call)::join).getCause();
+        return (RevertedException) catchThrowableOfType(CompletionException.class, sender.call(call)::join)
+                .getCause();
     }
 
     private AccountId ownerOf(long item) {
@@ -234,6 +263,7 @@ class SettlementIT {
     }
 
     private String balanceOf(AccountId account) {
-        return euro.format(ledger.query(new TokenContract.BalanceOf(asset, account)).join());
+        return euro.format(
+                ledger.query(new TokenContract.BalanceOf(asset, account)).join());
     }
 }
