@@ -224,6 +224,16 @@ test('the summary of a write to the key-value store shows the start of its text'
   assert.equal(summary(), 'Changed.');
 });
 
+test('a summary does not attribute a call of a contract to the signer', (context) => {
+  useTextElements(context);
+  const schema = { labels: { en: { Voted: '{sender} voted.' } }, types: {} };
+  useSession(context, { client: { contracts: new Map([['poll', schema]]) } });
+  const call = { contract: 'proxy', name: 'Forward', value: {}, encoded: '' };
+  const event = { contract: 'poll', name: 'Voted', value: {}, encoded: '' };
+
+  assert.equal(el('p', story('SUCCEEDED', { sender: 'ab', call, events: [event] })).textContent, 'A contract voted. ');
+});
+
 test('durations and decimals are shown with nothing rounded away', () => {
   assert.equal(lengthOfTime('PT36H0.001S'), '1 day, 12 hours, 1 millisecond');
   assert.equal(lengthOfTime('-PT1M'), '−1 minute');

@@ -11,7 +11,6 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.StateValue;
-import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
@@ -53,6 +52,7 @@ public final class Auction extends RecordContract {
     /** Registers the handlers. */
     public Auction() {
         super("auction", 1);
+        MarketLabels.AUCTION.forEach(this::labels);
         call(Offer.class, this::offer);
         voidCall(Bid.class, this::bid);
         voidCall(Close.class, this::close);
@@ -81,7 +81,7 @@ public final class Auction extends RecordContract {
             HighestBid outbid = lot.highest().get();
             context.call(outbid.price().transferTo(outbid.bidder()));
         }
-        context.call(new TokenContract.TransferFrom(price.asset(), context.sender(), context.self(), price.amount()));
+        context.call(price.transferFrom(context.sender(), context.self()));
         HighestBid highest = new HighestBid(context.sender(), price);
         lots.put(context, bid.lot(), new Lot(lot.seller(), lot.offer(), Optional.of(highest)));
     }

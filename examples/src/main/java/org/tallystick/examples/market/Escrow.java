@@ -11,7 +11,6 @@ import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateValue;
-import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.AccountId;
 
 /** Settles trades by delivery versus payment: the seller gets the buyer's tokens exactly if the buyer gets the item. */
@@ -38,6 +37,7 @@ public final class Escrow extends RecordContract {
     /** Registers the handlers. */
     public Escrow() {
         super("escrow", 1);
+        MarketLabels.ESCROW.forEach(this::labels);
         call(Buy.class, this::buy);
         voidCall(Deliver.class, this::deliver);
         voidCall(Refund.class, this::refund);
@@ -49,7 +49,7 @@ public final class Escrow extends RecordContract {
         lastNumber.set(context, number);
         Price price = call.price();
         trades.put(context, number, new Trade(context.sender(), call.seller(), call.item(), price, call.deadline()));
-        context.call(new TokenContract.TransferFrom(price.asset(), context.sender(), context.self(), price.amount()));
+        context.call(price.transferFrom(context.sender(), context.self()));
         return number;
     }
 

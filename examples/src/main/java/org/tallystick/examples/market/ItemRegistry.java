@@ -48,6 +48,7 @@ public final class ItemRegistry extends RecordContract {
     /** Registers the handlers. */
     public ItemRegistry() {
         super("items", 1);
+        MarketLabels.ITEMS.forEach(this::labels);
         call(Mint.class, this::mint);
         voidCall(Approve.class, this::approve);
         voidCall(Transfer.class, this::transfer);

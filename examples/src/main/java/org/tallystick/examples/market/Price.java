@@ -12,4 +12,9 @@ public record Price(Hash asset, @Unit("{asset}") Amount amount) {
     public TokenContract.Transfer transferTo(AccountId receiver) {
         return new TokenContract.Transfer(asset, receiver, amount);
     }
+
+    /** Returns the call with which its sender takes this price from an owner, within the owner's allowance. */
+    public TokenContract.TransferFrom transferFrom(AccountId owner, AccountId receiver) {
+        return new TokenContract.TransferFrom(asset, owner, receiver, amount);
+    }
 }

@@ -37,9 +37,12 @@ import picocli.CommandLine.Parameters;
 
 /** The {@code call} and {@code query} commands, which parse their arguments using the contract's on-chain schema. */
 final class ContractCommands {
+    /** Precedes a contract's name where its account is meant. */
+    static final String CONTRACT_PREFIX = "contract:";
+
     private static final String PARAM_LABEL = "CONTRACT NAME FIELD=VALUE...";
     private static final String HELP =
-            "Nested fields as a.b=1, lists, sets and maps as JSON, tokens as 12.50, no limit as unlimited. Omit trailing arguments to list the choices.";
+            "Nested fields as a.b=1, lists, sets and maps as JSON, tokens as 12.50, the account of a contract as contract:NAME, no limit as unlimited. Omit trailing arguments to list the choices.";
 
     /** Matches an entire result or an entire JSON value. */
     private static final Pattern MAX_LONG_PATTERN = Pattern.compile("(?<=^|\")" + Long.MAX_VALUE + "(?=$|\")");
@@ -195,6 +198,9 @@ final class ContractCommands {
             throw new IllegalArgumentException(fieldName(path) + " is missing");
         }
         try {
+            if (type == FieldType.Basic.ACCOUNT && text.startsWith(CONTRACT_PREFIX)) {
+                return new ContractId(text.substring(CONTRACT_PREFIX.length())).account();
+            }
             return PersonalParts.isComposite(type)
                     ? JsonValueReader.read(type, JsonText.parse(text))
                     : ValueJson.parse(type, text);

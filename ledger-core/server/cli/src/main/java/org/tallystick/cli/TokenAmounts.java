@@ -78,6 +78,8 @@ final class TokenAmounts {
     private void toUnits(String path, FieldType type, Map<String, String> given) {
         if (type instanceof FieldType.Maybe maybe) {
             toUnits(path, maybe.of(), given);
+        } else if (type == FieldType.Basic.ACCOUNT) {
+            requireKnownContract(path, given.getOrDefault(path, ""));
         } else if (type instanceof RecordType record) {
             for (RecordType.Field field : record.fields()) {
                 String at = path + "." + field.name();
@@ -88,6 +90,16 @@ final class TokenAmounts {
                 } else {
                     toUnits(at, field.type(), given);
                 }
+            }
+        }
+    }
+
+    /** Tokens that are sent to a misspelt contract would be lost. */
+    private void requireKnownContract(String path, String account) {
+        if (account.startsWith(ContractCommands.CONTRACT_PREFIX)) {
+            String name = account.substring(ContractCommands.CONTRACT_PREFIX.length());
+            if (!ledger.state().schemas().containsKey(name)) {
+                throw new IllegalArgumentException(path.substring(1) + ": the ledger has no contract " + name);
             }
         }
     }

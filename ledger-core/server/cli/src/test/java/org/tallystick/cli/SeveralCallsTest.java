@@ -121,6 +121,18 @@ class SeveralCallsTest {
     }
 
     @Test
+    void aContractsAccountIsGivenByItsName() {
+        String issue = "call token Issue symbol=NOK amount=3 to=contract:";
+        String balance = "query token BalanceOf asset=" + TokenContract.assetId(account, "NOK") + " account=";
+
+        assertThat(run(issue + "logg", Exit.USAGE)).contains("to: the ledger has no contract logg");
+        run(issue + "token", Exit.OK);
+
+        assertThat(run(balance + TokenContract.ID.account(), Exit.OK)).contains("3 NOK");
+        assertThat(run(balance + "contract:token", Exit.OK)).contains("3 NOK");
+    }
+
+    @Test
     void tokensAreGivenAndShownWithTheirDecimals() {
         String issue = "token Issue symbol=CHF to=" + account + " amount=";
         String create = "token CreateAsset symbol=CHF decimals=2 cap=1000.00";

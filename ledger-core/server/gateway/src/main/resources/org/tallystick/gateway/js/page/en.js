@@ -63,6 +63,7 @@ export const EN = {
   'value.attachment': '{kind}, stored off-chain',
   'value.keeper': 'The keeper',
   'value.inCall': 'Call {number}:',
+  'value.aContract': 'A contract',
   'value.sender': 'The sender',
   'value.stored': 'Value: {text}',
   'value.asked': '{sender} asked: {call}',

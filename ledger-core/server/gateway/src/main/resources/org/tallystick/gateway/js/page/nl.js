@@ -64,6 +64,7 @@ export const NL = {
   'value.attachment': '{kind}, bewaard naast het grootboek',
   'value.keeper': 'De termijnbewaker',
   'value.inCall': 'Opdracht {number}:',
+  'value.aContract': 'Een contract',
   'value.sender': 'De afzender',
   'value.stored': 'Waarde: {text}',
   'value.asked': '{sender} vroeg: {call}',

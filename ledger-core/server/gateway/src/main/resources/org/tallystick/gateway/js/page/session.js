@@ -2,7 +2,7 @@
 import { LedgerError, contractAccount, fromHex, toHex } from '../../tallystick.js';
 import { assetId } from '../client/assets.js';
 import { assetPath, provenAssets } from './labels.js';
-import { t } from './texts.js';
+import { findText, t } from './texts.js';
 
 /** @import { Client, Key, Trust } from '../../tallystick.js' */
 /** @import { Health, ValidatorStatus } from '../client/client.js' */
@@ -146,6 +146,11 @@ export async function readStatus(client) {
   session.versions = await versions;
   session.governorsAccount ??= await contractAccount('governance');
   session.keeperAccount ??= await contractAccount('batch');
+  if (versionsBefore && versionsBefore !== JSON.stringify(session.versions)) {
+    await client.refresh();
+  }
+  const applications = [...client.contracts.keys()].filter((contract) => !isBuiltIn(contract));
+  const accounts = await Promise.all(applications.map(contractAccount));
 
   session.status.governors.sort((first, second) => first.name.localeCompare(second.name));
   session.names = new Map([
@@ -155,9 +160,12 @@ export async function readStatus(client) {
   for (const { account, name } of session.status.governors) {
     session.names.set(account, name);
   }
-  if (versionsBefore && versionsBefore !== JSON.stringify(session.versions)) {
-    await client.refresh();
-  }
+  accounts.forEach((account, place) => session.names.set(account, `contract:${applications[place]}`));
+}
+
+/** @param {string} contract */
+export function isBuiltIn(contract) {
+  return findText(`about.${contract}`) !== undefined;
 }
 
 /**

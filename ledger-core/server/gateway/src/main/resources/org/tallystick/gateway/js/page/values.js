@@ -248,13 +248,14 @@ class LabelRenderer {
 /**
  * Renders a call, event or reason from its label, or else as its name and first simple fields.
  * @param {ContractRecord} record
- * @param {ShowOptions & {sender?: string}} [options] a label may name the `sender`
+ * @param {ShowOptions & {sender?: string | null}} [options] a label may name the `sender`; null stands for a contract
  * @returns {Child}
  */
 export function sentence(record, { sender, whole } = {}) {
   const { contract, name, value } = record;
   const schema = schemaOf(record);
-  const telling = new LabelRenderer(schema, { whole, sender: sender && accountLink(sender, { whole }) });
+  const shownSender = sender === null ? t('value.aContract') : sender && accountLink(sender, { whole });
+  const telling = new LabelRenderer(schema, { whole, sender: shownSender });
   if (value && label(schema, name)) {
     return telling.record(name, value);
   }
@@ -296,20 +297,21 @@ function request(call, parts = []) {
 }
 
 /**
- * For calls made by a proposal, an order or the keeper, the sender is not the transaction's signer.
+ * For calls made by a proposal, an order, the keeper or a contract, the sender is not the transaction's signer.
  * @param {ContractRecord} event
- * @param {Pick<Receipt, 'call' | 'events'>} receipt
+ * @param {Pick<Receipt, 'call' | 'events' | 'parts'>} receipt
  * @param {string} signer
- * @returns {string}
+ * @returns {string | null} null if a contract has made the call, since the receipt does not say which
  */
-function senderOf(event, { call, events }, signer) {
-  if (call.contract === 'batch' && call.name === 'RunDue') {
-    return session.keeperAccount;
-  } else if (call.contract === event.contract) {
+function senderOf(event, { call, events, parts }, signer) {
+  if (call.contract === event.contract) {
     return signer;
+  } else if (call.contract === 'governance') {
+    return session.governorsAccount;
+  } else if (!parts?.some((part) => part.call.contract === event.contract)) {
+    return null;
   }
-  const office = stepEvent('StepDone', events)?.value?.office;
-  return call.contract === 'governance' ? session.governorsAccount : (office ?? signer);
+  return call.name === 'RunDue' ? session.keeperAccount : (stepEvent('StepDone', events)?.value?.office ?? signer);
 }
 
 /**
@@ -343,7 +345,11 @@ export function story(status, { sender, call, events, revert, parts, revertedPar
   }
   const sentences = labelled
     .slice(0, MAX_EVENTS_IN_SUMMARY)
-    .map((event) => [sentence(event, { sender: senderOf(event, { call, events }, sender) }), storedText(event), ' ']);
+    .map((event) => [
+      sentence(event, { sender: senderOf(event, { call, events, parts }, sender) }),
+      storedText(event),
+      ' ',
+    ]);
   return [sentences, labelled.length > MAX_EVENTS_IN_SUMMARY && '…'];
 }
 

@@ -3,10 +3,10 @@ import { live } from '../actions.js';
 import { card, disclosure, el, lines, link, note } from '../elements.js';
 import { callForm, queryForm } from '../forms.js';
 import { title } from '../labels.js';
-import { reconnect, session, shownSchema } from '../session.js';
+import { isBuiltIn, reconnect, session, shownSchema } from '../session.js';
 import { t } from '../texts.js';
 import { versionsCard } from '../versions.js';
-import { contractSummary, isBuiltIn } from './contracts.js';
+import { contractSummary } from './contracts.js';
 import { historyPath } from './history.js';
 
 /** @import { Schema } from '../../../tallystick.js' */

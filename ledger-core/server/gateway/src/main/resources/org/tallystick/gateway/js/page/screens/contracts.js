@@ -1,9 +1,10 @@
 // All contracts with their versions and emergency stops. Application contracts are listed before built-in ones.
+import { contractAccount } from '../../../tallystick.js';
 import { live } from '../actions.js';
 import { badge, card, el, link, short } from '../elements.js';
 import { time } from '../formats.js';
 import { title } from '../labels.js';
-import { isGovernor, mayRead, session, shownSchema } from '../session.js';
+import { isBuiltIn, isGovernor, mayRead, session, shownSchema } from '../session.js';
 import { findText, phrase, t } from '../texts.js';
 import { readVersions, pendingVersions } from '../versions.js';
 
@@ -16,11 +17,6 @@ import { readVersions, pendingVersions } from '../versions.js';
  */
 function descriptionOf(contract) {
   return findText(`about.${contract}`);
-}
-
-/** @param {string} contract */
-export function isBuiltIn(contract) {
-  return descriptionOf(contract) !== undefined;
 }
 
 /**
@@ -72,9 +68,10 @@ export function contractSummary(contract) {
     const hidden = !mayRead(contract) && badge('warn', t('hidden.contract'));
     const versions = isBuiltIn(contract) ? null : await readVersions(contract);
     const code = versions?.versions.at(-1)?.code;
+    const account = !isBuiltIn(contract) && link(`accounts/${await contractAccount(contract)}`, t('common.account'));
     return [
       el('p', descriptionOf(contract) ?? t('contracts.ofApplication')),
-      el('div.row', version, code && short(code), knowsStops && state, hidden),
+      el('div.row', version, code && short(code), account, knowsStops && state, hidden),
       stops,
       versions && pendingVersions(versions),
     ];
