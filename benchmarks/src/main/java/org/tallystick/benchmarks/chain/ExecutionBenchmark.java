@@ -127,7 +127,7 @@ public class ExecutionBenchmark {
         return ledger.execute(block);
     }
 
-    /** Like {@link #execute}, but a loaded contract makes each transfer, in a nested call. */
+    /** A loaded contract makes each transfer. With one payer, fewer entries change than in {@link #execute}. */
     @Benchmark
     @OperationsPerInvocation(BLOCK)
     public BlockState.Executed executeThroughContract() {
