@@ -19,7 +19,6 @@ import org.tallystick.bridge.BridgeContract.Acceptance;
 import org.tallystick.bridge.BridgeContract.Bookmark;
 import org.tallystick.bridge.BridgeContract.Client;
 import org.tallystick.bridge.BridgeContract.Delivery;
-import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contract.Proven;
 import org.tallystick.crypto.Sha256;
@@ -199,7 +198,7 @@ final class EventForwarder {
     private CompletableFuture<DeliveryOutcome> send(
             RelaySource source, Client client, RelayRoute route, Delivery event) {
         Acceptance acceptance = new Acceptance(
-                AccountCodec.idOf(route.names().acceptor()), client.chainId(), event.transaction(), event.index());
+                route.names().acceptor().account(), client.chainId(), event.transaction(), event.index());
         if (target.runQuery(new BridgeContract.IsAccepted(acceptance))) {
             return CompletableFuture.completedFuture(DeliveryOutcome.of(Kind.REDUNDANT));
         }
