@@ -3,6 +3,8 @@ package org.tallystick.model;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.security.Provider;
+import java.security.Security;
 import org.tallystick.internal.text.TextBounds;
 
 /**
@@ -13,6 +15,9 @@ import org.tallystick.internal.text.TextBounds;
 public record ContractId(String name) implements Comparable<ContractId> {
     private static final int MAX = 64;
     private static final String ACCOUNT_TAG = "tallystick/contr";
+
+    /** Held, so that providers which the application adds or removes later have no effect. */
+    private static final Provider SUN = Security.getProvider("SUN");
 
     /** Validates the name. */
     public ContractId {
@@ -44,8 +49,8 @@ public record ContractId(String name) implements Comparable<ContractId> {
     public AccountId account() {
         String message = ACCOUNT_TAG + '\0' + (char) name.length() + name;
         try {
-            return new AccountId(
-                    Hash.of(MessageDigest.getInstance("SHA-256").digest(message.getBytes(StandardCharsets.US_ASCII))));
+            MessageDigest sha256 = MessageDigest.getInstance("SHA-256", SUN);
+            return new AccountId(Hash.of(sha256.digest(message.getBytes(StandardCharsets.US_ASCII))));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK has SHA-256", e);
         }
