@@ -36,7 +36,7 @@ const LABEL_HASHES = new Map([
   ['members', 'd49efd4fe8672b7a0e33531ca5b9bdf8b38cf3fd29c830cb1d9a27e8baaae1ff'],
   ['registry', '02a0bc92d685ce9a4dc0f06de24d7a1b3172486c32d6ca5322f4be7d860d2e27'],
   ['staking', '9784faea24dd96d91f5df9db51f89f33af39550c5947a350201ad6c686d60593'],
-  ['token', '3d519c1efc9d96a04ca30fbc3fd9ff76a2d76f1d5e20c35e45f617f3e678554a'],
+  ['token', '3a3b2761078f0a59e7578df84190cf2c9d85c02b2d2041ce3f308f1c01f37549'],
 ]);
 
 /**
