@@ -498,6 +498,20 @@ final class ChainScripts {
         });
     }
 
+    private void allowances() {
+        Hash asset = TokenContract.assetId(account(CLERK), "CHF");
+        Call<?> collect = new ProbeContract.Collect(asset, Amount.of(30));
+        Instant expiry = Instant.ofEpochMilli(chain.head().header().timestamp()).plusSeconds(60);
+        Call<?> approve = new TokenContract.Approve(asset, ProbeContract.ID.account(), Amount.of(50), expiry);
+        chain.call(CLERK, new TokenContract.CreateAsset("CHF", 2, Optional.of(Amount.of(100))));
+        chain.call(CLERK, new TokenContract.Issue("CHF", account(CLERK), Amount.of(100)));
+        chain.call(CLERK, chain.batch(approve, collect));
+        chain.call(CLERK, collect, "reverted InsufficientAllowance");
+        chain.call(CLERK, new TokenContract.RevokeAllowances());
+        chain.call(CLERK, new TokenContract.Burn(asset, Amount.of(5)));
+        chain.call(CLERK, new TokenContract.Issue("CHF", account(CLERK), Amount.of(1)), "reverted CapExceeded");
+    }
+
     private void releases() {
         Release token = Release.builtIn(TokenContract.ID).withGracePeriod(Duration.ofMinutes(1));
         Hash proposal = chain.send(chain.body(GOVERNOR, chain.proposal(token)), SUCCEEDED, GOVERNOR);
@@ -515,6 +529,7 @@ final class ChainScripts {
         chain.advance(Duration.ofMinutes(1));
         chain.call(VOTING_KEY, new RegistryContract.EndGracePeriod(token));
         chain.call(CLERK, new TokenContract.Issue("EUR", account(CLERK), Amount.of(100)));
+        allowances();
 
         Release protocol = Release.protocol(2, 0);
         decide(protocol);

@@ -10,6 +10,7 @@ import org.tallystick.contract.Personal;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
+import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.contract.Decision;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.model.AccountId;
@@ -26,6 +27,9 @@ public final class ProbeContract extends RecordContract {
 
     /** Stores a value of the given size, or deletes it if the size is 0. */
     public record Put(long key, int size) implements Call<Void> {}
+
+    /** Takes an amount of the sender's tokens, in a nested call. */
+    public record Collect(Hash asset, Amount amount) implements Call<Void> {}
 
     /** Uses resource units. */
     public record Burn(long units) implements Call<Void> {}
@@ -79,6 +83,10 @@ public final class ProbeContract extends RecordContract {
             }
         });
         voidCall(Burn.class, (burn, context) -> ((SystemContext) context).charge(burn.units()));
+        voidCall(
+                Collect.class,
+                (collect, context) -> context.call(new TokenContract.TransferFrom(
+                        collect.asset(), context.sender(), context.self(), collect.amount())));
         voidCall(Fail.class, this::fail);
         voidCall(Escalate.class, (escalate, context) -> escalate(escalate.operation(), (SystemContext) context));
         voidCall(Approved.class, (approved, context) -> context.approvals().requireApproval());
