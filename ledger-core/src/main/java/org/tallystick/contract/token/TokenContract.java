@@ -49,6 +49,7 @@ public final class TokenContract extends RecordContract {
     public static final int PAGE_SIZE = 100;
 
     private static final Bytes ASSET_TAG = Bytes.utf8("tallystick/asset");
+    private static final String REVOCATION = "revocation";
 
     /**
      * Creates an asset of the sender, without supply, and returns its id. Its decimals and cap never change.
@@ -428,6 +429,7 @@ public final class TokenContract extends RecordContract {
         voidCall(TransferFrom.class, this::transferFrom);
         voidCall(RevokeAllowances.class, (call, context) -> {
             generations.update(context, context.sender(), 0L, generation -> generation + 1);
+            recordRevocation(context, context.sender().hash().toBytes());
             context.emit(new AllowancesRevoked(context.sender()));
         });
         voidCall(Burn.class, this::burn);
@@ -537,6 +539,9 @@ public final class TokenContract extends RecordContract {
             Amount current = allowance(context, key).map(Allowance::amount).orElse(Amount.ZERO);
             require(current.equals(call.expected().get()), new AllowanceChanged(call.asset(), current));
         }
+        if (((SystemContext) context).decision().isPresent()) {
+            guardAgainstStaleGrant(call, key, context);
+        }
         if (call.amount().isZero()) {
             allowances.remove(context, key);
         } else {
@@ -551,6 +556,31 @@ public final class TokenContract extends RecordContract {
                             removals(context, call.spender())));
         }
         context.emit(new Approved(call.asset(), owner, call.spender(), call.amount(), call.expiresAt()));
+    }
+
+    /** Anybody can delay an approved order or proposal, so one that grants must not undo a later revocation or reduction. */
+    private void guardAgainstStaleGrant(Approve call, AllowanceKey key, CallContext context) throws ContractRevert {
+        Bytes subject = allowances.stateKey(key);
+        if (!call.amount().isZero()) {
+            context.approvals()
+                    .requireNotSuperseded(REVOCATION, key.owner().hash().toBytes());
+            context.approvals().requireNotSuperseded(REVOCATION, subject);
+        }
+        boolean isReduction = allowances
+                .get(context, key)
+                .filter(old -> old.amount().compareTo(call.amount()) > 0
+                        || old.expiresAt().isAfter(call.expiresAt()))
+                .isPresent();
+        if (call.amount().isZero() || isReduction) {
+            recordRevocation(context, subject);
+        }
+    }
+
+    /** Offices and the governors act only through decisions, so other senders need no record. */
+    private static void recordRevocation(CallContext context, Bytes subject) {
+        if (((SystemContext) context).decision().isPresent()) {
+            context.approvals().recordAction(REVOCATION, subject);
+        }
     }
 
     private void transferFrom(TransferFrom call, CallContext context) throws ContractRevert {

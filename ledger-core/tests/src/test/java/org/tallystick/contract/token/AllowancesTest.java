@@ -10,9 +10,11 @@ import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.token.TokenContract.Allowance;
 import org.tallystick.contract.token.TokenContract.AllowanceChanged;
@@ -46,6 +48,25 @@ class AllowancesTest {
     @BeforeEach
     void issue() throws ContractRevert {
         harness.call(alice, new Issue("EUR", alice, Amount.of(100)));
+    }
+
+    @Test
+    void anOrderCannotUndoALaterRevocationOrReduction() throws Exception {
+        ApprovalsContract.Office office = new ApprovalsContract.Office("treasurer", "");
+        Approve grant = new Approve(euro, shop, Amount.of(100), tomorrow);
+        for (Call<?> later : List.of(
+                new Approve(euro, shop, Amount.ZERO, tomorrow),
+                new TokenContract.RevokeAllowances(),
+                new Approve(euro, shop, Amount.of(99), tomorrow),
+                new Approve(euro, shop, Amount.of(100), tomorrow.minusSeconds(1)))) {
+            ApprovalsContract.Run concurrent = harness.approve(office, grant);
+            harness.order(office, grant);
+            assertThat(harness.call(shop, concurrent).failure()).isEmpty();
+
+            ApprovalsContract.Run stale = harness.approve(office, grant);
+            harness.order(office, later);
+            assertThat(harness.call(shop, stale).failure().orElseThrow().code()).isEqualTo("overtaken");
+        }
     }
 
     @Test
