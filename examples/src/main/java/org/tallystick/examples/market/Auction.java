@@ -1,7 +1,9 @@
 package org.tallystick.examples.market;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import org.tallystick.contract.AllowedWhilePaused;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
@@ -25,6 +27,10 @@ public final class Auction extends RecordContract {
     /** Exchanges item and price after the end, or returns the item if there was no bid. Any account may send it. */
     public record Close(long lot) implements Call<Void> {}
 
+    /** Returns the highest bid if the lot is still open a week after the end, as when the registry blocks its item. */
+    @AllowedWhilePaused
+    public record Refund(long lot) implements Call<Void> {}
+
     /** Returns an open lot. */
     public record LotOf(long lot) implements Query<Lot> {}
 
@@ -37,8 +43,8 @@ public final class Auction extends RecordContract {
     /** Bidding has ended. */
     public record Ended(Instant endsAt) implements Reason {}
 
-    /** Bidding has not ended. */
-    public record NotEnded(Instant endsAt) implements Reason {}
+    /** The lot cannot be closed or refunded yet. */
+    public record TooEarly(Instant earliest) implements Reason {}
 
     /** An open lot. */
     public record Lot(AccountId seller, Offer offer, Optional<HighestBid> highest) {}
@@ -56,6 +62,7 @@ public final class Auction extends RecordContract {
         call(Offer.class, this::offer);
         voidCall(Bid.class, this::bid);
         voidCall(Close.class, this::close);
+        voidCall(Refund.class, this::refund);
         query(LotOf.class, (query, state) -> find(state, query.lot()));
     }
 
@@ -96,12 +103,23 @@ public final class Auction extends RecordContract {
     private void close(Close call, CallContext context) throws ContractRevert {
         Lot lot = find(context, call.lot());
         Offer offer = lot.offer();
-        require(!context.timestamp().isBefore(offer.endsAt()), new NotEnded(offer.endsAt()));
+        require(!context.timestamp().isBefore(offer.endsAt()), new TooEarly(offer.endsAt()));
         lots.remove(context, call.lot());
         AccountId nextOwner = lot.highest().map(HighestBid::bidder).orElse(lot.seller());
         context.call(new ItemRegistry.Transfer(offer.item(), context.self(), nextOwner));
         if (lot.highest().isPresent()) {
             context.call(lot.highest().get().price().transferTo(lot.seller()));
+        }
+    }
+
+    private void refund(Refund call, CallContext context) throws ContractRevert {
+        Lot lot = find(context, call.lot());
+        Instant earliest = lot.offer().endsAt().plus(Duration.ofDays(7));
+        require(!context.timestamp().isBefore(earliest), new TooEarly(earliest));
+        lots.put(context, call.lot(), new Lot(lot.seller(), lot.offer(), Optional.empty()));
+        if (lot.highest().isPresent()) {
+            context.call(
+                    lot.highest().get().price().transferTo(lot.highest().get().bidder()));
         }
     }
 

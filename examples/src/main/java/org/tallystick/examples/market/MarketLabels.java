@@ -82,7 +82,8 @@ final class MarketLabels {
             UnknownLot = Lot {lot} is not open.
             BidTooLow = Bid at least {minimum}.
             Ended = Bidding ended at {endsAt}.
-            NotEnded = Bidding continues until {endsAt}.
+            Refund = Refund the bid on lot {lot}.
+            TooEarly = This is possible from {earliest} on.
             """, "nl", """
             Offer = Veil object {item} tot {endsAt}, voor minstens {minimum}.
             Bid = Bied {price} op kavel {lot}.
@@ -92,12 +93,14 @@ final class MarketLabels {
             UnknownLot = Kavel {lot} staat niet open.
             BidTooLow = Bied minstens {minimum}.
             Ended = Het bieden eindigde op {endsAt}.
-            NotEnded = Bieden kan nog tot {endsAt}.
+            Refund = Betaal het bod op kavel {lot} terug.
+            TooEarly = Dit kan vanaf {earliest}.
             amount = bedrag
             asset = tegoed
             bid = bieden
             bidder = bieder
             close = sluiten
+            earliest = op zijn vroegst
             endsAt = einde
             highest = hoogste bod
             item = object
@@ -107,6 +110,7 @@ final class MarketLabels {
             minimum = minimum
             offer = aanbod
             price = prijs
+            refund = terugbetalen
             seller = verkoper
             """);
 

@@ -8,6 +8,13 @@ import org.tallystick.model.Hash;
 
 /** An amount of an asset of the token contract. Clients show and accept it with the asset's decimals. */
 public record Price(Hash asset, @Unit("{asset}") Amount amount) {
+    /** Rejects zero, which the token cannot transfer. */
+    public Price {
+        if (amount.isZero()) {
+            throw new IllegalArgumentException("a price is more than zero");
+        }
+    }
+
     /** Returns the call with which its sender pays this price. */
     public TokenContract.Transfer transferTo(AccountId receiver) {
         return new TokenContract.Transfer(asset, receiver, amount);

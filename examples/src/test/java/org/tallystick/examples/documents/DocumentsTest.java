@@ -84,6 +84,7 @@ class DocumentsTest {
                 "examples/src",
                 "examples/municipality/contracts/src",
                 "examples/municipality/certificates/src",
+                "ledger-core/testkit/src/test",
                 "ledger-core/server/gateway/src/test",
                 "ledger-core/server/spring-boot-starter/src/test",
                 "ledger-core/extensions/ballot/src/test")) {

@@ -58,11 +58,17 @@ public class HostileContract extends RecordContract {
     }
 
     /** One instruction; each operation uses only some of the operands. */
-    public record Step(Op op, Handling handling, long number, AccountId from, AccountId to, Price price, Instant time) {
+    public record Step(
+            Op op,
+            Handling handling,
+            long number,
+            AccountId from,
+            AccountId to,
+            Hash asset,
+            Amount amount,
+            Instant time) {
         /** Returns the call of an operation on the token or the examples, which honest users send too. */
         Call<?> call() {
-            Hash asset = price.asset();
-            Amount amount = price.amount();
             return switch (op) {
                 case TRANSFER -> new TokenContract.Transfer(asset, to, amount);
                 case TRANSFER_FROM -> new TokenContract.TransferFrom(asset, from, to, amount);
@@ -71,11 +77,11 @@ public class HostileContract extends RecordContract {
                 case BURN -> new TokenContract.Burn(asset, amount);
                 case APPROVE_ITEM -> new ItemRegistry.Approve(number, Optional.of(to));
                 case TRANSFER_ITEM -> new ItemRegistry.Transfer(number, from, to);
-                case BUY -> new Escrow.Buy(from, number, price, time);
+                case BUY -> new Escrow.Buy(from, number, new Price(asset, amount), time);
                 case DELIVER -> new Escrow.Deliver(number);
                 case REFUND -> new Escrow.Refund(number);
-                case OFFER -> new Auction.Offer(number, price, time);
-                case BID -> new Auction.Bid(number, price);
+                case OFFER -> new Auction.Offer(number, new Price(asset, amount), time);
+                case BID -> new Auction.Bid(number, new Price(asset, amount));
                 case CLOSE -> new Auction.Close(number);
                 default -> throw new IllegalArgumentException("only a contract can " + op);
             };
@@ -97,8 +103,7 @@ public class HostileContract extends RecordContract {
 
         @Override
         void emitFake(Step step, CallContext context) {
-            context.emit(new Transferred(
-                    step.price().asset(), step.from(), step.to(), step.price().amount()));
+            context.emit(new Transferred(step.asset(), step.from(), step.to(), step.amount()));
         }
     }
 

@@ -137,10 +137,12 @@ final class HostileMarket {
     private void settleAll() throws ContractRevert {
         harness.advance(Duration.ofHours(1));
         AccountId user = users.get(0);
-        Price unused = new Price(asset, Amount.ZERO);
         for (Op op : List.of(Op.REFUND, Op.CLOSE)) {
             for (long number : (op == Op.REFUND ? model.trades : model.lots).keySet()) {
-                send(user, List.of(new Step(op, Handling.PROPAGATE, number, user, user, unused, harness.now())));
+                send(
+                        user,
+                        List.of(new Step(
+                                op, Handling.PROPAGATE, number, user, user, asset, Amount.ZERO, harness.now())));
             }
         }
         assertThat(balanceOf(ESCROW.account()) + balanceOf(AUCTION.account())).isZero();

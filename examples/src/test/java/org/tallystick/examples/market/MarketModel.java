@@ -130,7 +130,7 @@ final class MarketModel {
 
     private void run(AccountId actor, Step step) {
         long number = step.number();
-        long amount = step.price().amount().units();
+        long amount = step.amount().units();
         switch (step.op()) {
             case TRANSFER -> transfer(actor, step.to(), amount);
             case TRANSFER_FROM -> transferFrom(actor, step.from(), step.to(), amount);
@@ -293,7 +293,7 @@ final class MarketModel {
 
     private void close(Deal lot) {
         require(lot != null, "UnknownLot");
-        require(!now.isBefore(lot.end()), "NotEnded");
+        require(!now.isBefore(lot.end()), "TooEarly");
         moveItem(AUCTION.account(), lot.item(), AUCTION.account(), lot.buyer());
         if (lot.paid() > 0) {
             transfer(AUCTION.account(), lot.seller(), lot.paid());

@@ -16,6 +16,7 @@ import org.tallystick.api.CallBatch;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
+import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -143,7 +144,7 @@ class MarketTest {
         harness.call(rival, bid(lot, 1_000));
         assertThat(reasonOf(buyer, bid(lot, 1_000))).isEqualTo(new Auction.BidTooLow(price(1_001)));
         harness.call(buyer, bid(lot, 1_500));
-        assertThat(reasonOf(seller, new Auction.Close(lot))).isEqualTo(new Auction.NotEnded(deadline));
+        assertThat(reasonOf(seller, new Auction.Close(lot))).isEqualTo(new Auction.TooEarly(deadline));
 
         harness.advanceTo(deadline);
         assertThat(reasonOf(rival, bid(lot, 2_000))).isEqualTo(new Auction.Ended(deadline));
@@ -153,6 +154,28 @@ class MarketTest {
         assertThat(balanceOf(seller)).isEqualTo(1_500);
         assertThat(balanceOf(rival)).isEqualTo(10_000);
         assertThat(balanceOf(auction)).isZero();
+    }
+
+    @Test
+    void aBidIsRefundedIfTheRegistryBlocksTheItem() throws ContractRevert {
+        long lot = offer();
+        harness.call(buyer, bid(lot, 1_500));
+        Instant weekLater = deadline.plus(Duration.ofDays(7));
+        harness.decide(new AccessContract.Stop(
+                new AccessContract.Veto("items", ""), new AccessContract.Halt("", "audit", weekLater.plusSeconds(60))));
+        harness.advanceTo(deadline);
+        assertThat(reasonOf(buyer, new Auction.Close(lot))).isInstanceOf(AccessContract.Stopped.class);
+        assertThat(reasonOf(buyer, new Auction.Refund(lot))).isEqualTo(new Auction.TooEarly(weekLater));
+
+        harness.advanceTo(weekLater);
+        harness.call(buyer, new Auction.Refund(lot));
+        harness.call(buyer, new Auction.Refund(lot));
+        assertThat(balanceOf(buyer)).isEqualTo(10_000);
+
+        harness.advance(Duration.ofMinutes(1));
+        harness.call(seller, new Auction.Close(lot));
+        assertThat(owner()).isEqualTo(seller);
+        assertThat(balanceOf(seller)).isZero();
     }
 
     @Test

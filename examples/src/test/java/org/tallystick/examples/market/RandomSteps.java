@@ -150,9 +150,15 @@ final class RandomSteps {
     }
 
     private Step step(Op op, long number, AccountId from, AccountId to, long amount) {
-        Price price = new Price(asset, Amount.of(amount));
         return new Step(
-                op, any(List.of(Handling.values())), number, from, to, price, now.plusSeconds(random.nextInt(60)));
+                op,
+                any(List.of(Handling.values())),
+                number,
+                from,
+                to,
+                asset,
+                Amount.of(amount),
+                now.plusSeconds(random.nextInt(60)));
     }
 
     private void usually(Step step) {

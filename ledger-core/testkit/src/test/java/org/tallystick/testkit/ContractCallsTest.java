@@ -171,7 +171,8 @@ class ContractCallsTest {
             context.call(new TokenContract.Issue("PTS", context.self(), Amount.of(5)));
             Hash points = TokenContract.assetId(context.self(), "PTS");
             context.call(new TokenContract.Transfer(points, context.sender(), Amount.of(2)));
-            long index = context.call(new LogContract.Append("rewards", "two points"));
+            String log = context.self().hash().toHex() + "/rewards";
+            long index = context.call(new LogContract.Append(log, "two points"));
             context.call(new KeyValueContract.Put("rewards", "last", Content.of("entry " + index), Optional.empty()));
             return points;
         }
@@ -210,7 +211,7 @@ class ContractCallsTest {
 
         assertThat(harness.query(new TokenContract.BalanceOf(points, shop))).isEqualTo(Amount.of(3));
         assertThat(harness.query(new TokenContract.BalanceOf(points, alice))).isEqualTo(Amount.of(2));
-        assertThat(harness.query(new LogContract.Get("rewards", 0))
+        assertThat(harness.query(new LogContract.Get(shop + "/rewards", 0))
                         .orElseThrow()
                         .sender())
                 .isEqualTo(shop);
