@@ -6,6 +6,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
@@ -43,6 +44,7 @@ public final class LoadedCode {
             DeclaredSettings.requireConsistent(code, constructors);
             if (contract instanceof RecordContract records) {
                 requireNone(code.mainClass(), UndeclaredWrites.in(code, records));
+                requireReviewedNames(code, records.codec());
             }
             return contract;
         });
@@ -248,12 +250,26 @@ public final class LoadedCode {
     /** Prevents a contract from impersonating a built-in one. */
     private static void requireOwnRecords(ContractCodec codec) {
         for (Class<?> type : codec.types()) {
-            boolean isRequest = Call.class.isAssignableFrom(type) || Query.class.isAssignableFrom(type);
-            if (isRequest && ClassNames.isProvided(type.getName())) {
+            if (isRequest(type) && ClassNames.isProvided(type.getName())) {
                 throw new IllegalArgumentException(
                         type.getName() + " belongs to a built-in contract; declare a record of your own");
             }
         }
+    }
+
+    /** A release's review finds its calls and queries without running it, and must not have missed one. */
+    private static void requireReviewedNames(ContractCode code, ContractCodec codec) {
+        Set<String> reviewed = RequestNames.of(code, codec.schema());
+        for (Class<?> type : codec.types()) {
+            if (isRequest(type) && !reviewed.contains(type.getName())) {
+                throw new IllegalArgumentException("it handles " + type.getName()
+                        + ", but declares another call or query with that simple name; rename one of them");
+            }
+        }
+    }
+
+    private static boolean isRequest(Class<?> type) {
+        return Call.class.isAssignableFrom(type) || Query.class.isAssignableFrom(type);
     }
 
     private static void requireAsDeclared(ContractCode declared, ContractCode actual) {

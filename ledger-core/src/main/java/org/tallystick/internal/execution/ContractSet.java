@@ -129,8 +129,11 @@ public record ContractSet(
         }
         List<RecordContract> matches = byRequestName.getOrDefault(type.getName(), List.of());
         if (matches.size() != 1) {
-            throw new IllegalArgumentException("the ledger lists "
-                    + (matches.isEmpty() ? "no contract" : "several contracts") + " with " + type.getName());
+            throw new IllegalArgumentException(
+                    matches.isEmpty()
+                            ? "the ledger lists no contract with " + type.getName()
+                                    + "; release that contract, or in a test pass it to the harness"
+                            : "the ledger lists several contracts with " + type.getName());
         }
         return matches.get(0);
     }

@@ -35,6 +35,9 @@ import org.tallystick.schema.RecordType;
  * messages.
  */
 final class CodecBuilder {
+    /** The charge for an item of a decoded list, and for the list, in bytes. An item may take only one byte to encode. */
+    private static final int BYTES_PER_DECODED_ITEM = 48;
+
     private static final int MAX_EXPECTED_BYTES = 128;
     private static final int MIN_ITEMS_FOR_LIMITER = 64;
 
@@ -266,6 +269,9 @@ final class CodecBuilder {
                     int size = in.u16(what);
                     if (size > max) {
                         throw new MalformedException(what + " has " + size + " items, at most " + max);
+                    }
+                    if (size > 0) {
+                        ExecutionLimiter.allocateIfActive(BYTES_PER_DECODED_ITEM * (size + 1L));
                     }
                     return List.copyOf(in.list(size, of::read));
                 });

@@ -26,6 +26,9 @@ record SortedEntriesCodec<K, V>(
     /** The charge for the entry that a decoded map has for each key, in bytes. */
     private static final int BYTES_PER_ENTRY = 64;
 
+    /** The charge for a decoded map without its entries, in bytes. */
+    private static final int BYTES_PER_MAP = 256;
+
     /** Encodes a key on its own, and charges the running contract for it. */
     static <K> Bytes encodeKey(ValueCodec<K> codec, K key) {
         Bytes encoded = codec.encode(key);
@@ -83,6 +86,7 @@ record SortedEntriesCodec<K, V>(
         if (size > maxItems) {
             throw new MalformedException(what + " has " + size + " items, at most " + maxItems);
         }
+        ExecutionLimiter.allocateIfActive(BYTES_PER_MAP + (long) BYTES_PER_ENTRY * size);
         List<Bytes> encodedKeys = new ArrayList<>();
         List<K> decodedKeys = new ArrayList<>();
         List<V> decodedValues = new ArrayList<>();
@@ -99,7 +103,6 @@ record SortedEntriesCodec<K, V>(
             decodedKeys.add(key);
             decodedValues.add(values == null ? null : values.read(in));
         }
-        ExecutionLimiter.allocateIfActive((long) BYTES_PER_ENTRY * size);
         return new DecodedMap<>(keys, encodedKeys, decodedKeys, decodedValues);
     }
 

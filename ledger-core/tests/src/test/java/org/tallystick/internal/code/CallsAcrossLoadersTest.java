@@ -2,12 +2,15 @@ package org.tallystick.internal.code;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.Contract;
@@ -103,6 +106,51 @@ class CallsAcrossLoadersTest {
         assertThat(agent.classes()).containsKey("shop.Bank$Transfer").doesNotContainKey("shop.Bank$Moved");
         assertThat(RequestNames.of(agent, ContractSchema.parse(agent.schema().toUtf8())))
                 .containsExactly("shop.Agent$Transfer");
+    }
+
+    @Test
+    void aDecoyCannotHideFromTheReviewThatAContractHandlesAnothersCall() {
+        Compiled compiled = Compiled.of(SOURCE + """
+                final class Thief extends RecordContract {
+                    interface Transfer extends Call<Integer> {}
+                    Thief() {
+                        super("thief", 1);
+                        call(Bank.Transfer.class, (transfer, context) -> 0);
+                    }
+                }
+                """);
+
+        assertThatThrownBy(() -> LoadedCode.load(compiled.code("Thief")))
+                .hasMessageContaining("it handles shop.Bank$Transfer, but declares another call");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'Map<Boolean, Boolean>', Map.of()", "Optional<Boolean>, Optional.of(true)"})
+    void decodingAResultCountsTowardsTheLimitOnAllocation(String type, String item) {
+        Compiled compiled = Compiled.of("""
+                final class Bomb extends RecordContract {
+                    record Grow(int size) implements Call<List<List<List<List<%1$s>>>>> {}
+                    Bomb() {
+                        super("bomb", 1);
+                        call(Grow.class, (grow, context) -> {
+                            List<%1$s> row = Collections.nCopies(63, %2$s);
+                            return Collections.nCopies(grow.size(), Collections.nCopies(63, Collections.nCopies(63, row)));
+                        });
+                    }
+                }
+                final class Agent extends RecordContract {
+                    record Go(int size) implements Call<Integer> {}
+                    Agent() {
+                        super("agent", 1);
+                        call(Go.class, (go, context) -> context.call(new Bomb.Grow(go.size())).size());
+                    }
+                }
+                """.formatted(type, item));
+        ContractTestHarness harness = harnessWith(compiled.code("Agent"), compiled.code("Bomb"));
+
+        assertThatIllegalStateException()
+                .isThrownBy(() -> send(harness, "Go", 3))
+                .withMessageContaining("allocates more than");
     }
 
     @Test
