@@ -141,8 +141,8 @@ public final class CallWatchdog {
         if (!timer.isExpired()) {
             return Optional.of(result.get());
         }
+        abandoned.add(new AbandonedCall(timer.stoppedIn(), hasEnded));
         ContractId contract = timer.contracts().get(0);
-        abandoned.add(new AbandonedCall(contract, hasEnded));
         if (timer.isStoppedBy(CallTimer.Stop.CALL_TIMEOUT) && !isOnProbation(contract)) {
             probationSince.put(contract, nanoTime.getAsLong());
         }

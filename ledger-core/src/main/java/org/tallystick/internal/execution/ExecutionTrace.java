@@ -98,7 +98,7 @@ public final class ExecutionTrace {
         recordCost(/* hasResult= */ false);
     }
 
-    /** Names the transaction and the contract that were running when the timer expired. */
+    /** Names the transaction that was running when the timer expired, and its slowest contract. */
     public String describeTimeout() {
         return "transaction " + current.id() + " in contract "
                 + timer.contracts().get(0);

@@ -1,7 +1,9 @@
 package org.tallystick.internal.limiter;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -11,7 +13,10 @@ import org.tallystick.model.ContractId;
 /**
  * Limits the time that a sequence of calls spends in application contracts, including work that the {@link ExecutionLimiter}
  * does not count. One thread executes the calls, and another reports the elapsed time. The timer expires only inside an
- * application contract, which then cannot return normally. Thread-safe.
+ * application contract, which then cannot return normally.
+ *
+ * <p>A call may pass through several contracts. The sum of their times is charged to the <em>slowest</em>, which has used the most,
+ * and is held to that contract's limit. Thread-safe.
  */
 public final class CallTimer {
     /** Extra time for each resource unit of cryptography, which is already bounded by its price. */
@@ -53,6 +58,7 @@ public final class CallTimer {
     private volatile boolean expired;
     private long totalLeft; // guarded by this, like all following fields
     private long callNanos;
+    private final Map<ContractId, Long> ownNanos = new LinkedHashMap<>(); // each contract's part of callNanos
     private final Map<ContractId, Long> longestCalls = new HashMap<>();
     private Predicate<ContractId> admitted = contract -> true;
     private List<ContractId> reached = List.of();
@@ -62,7 +68,7 @@ public final class CallTimer {
     /**
      * Creates a timer.
      *
-     * @param callLimits the nanoseconds that a call may take, by the contract that it is running
+     * @param callLimits the nanoseconds that a call may take, by its slowest contract
      * @param totalNanos the limit for all calls together
      */
     public CallTimer(ToLongFunction<ContractId> callLimits, long totalNanos) {
@@ -111,6 +117,7 @@ public final class CallTimer {
         requireNotExpired();
         admitted = isAdmitted;
         callNanos = 0;
+        ownNanos.clear();
         reached = List.of();
         stop = null;
     }
@@ -165,8 +172,10 @@ public final class CallTimer {
         if (running != null && !expired) {
             callNanos += nanos;
             totalLeft -= nanos;
-            longestCalls.merge(running, callNanos, Math::max);
-            boolean isCallLate = callNanos > callLimits.applyAsLong(running);
+            ownNanos.merge(running, nanos, Long::sum);
+            ContractId slowest = slowest();
+            longestCalls.merge(slowest, callNanos, Math::max);
+            boolean isCallLate = callNanos > callLimits.applyAsLong(slowest);
             if (nanos > 0 && (isCallLate || totalLeft < 0)) {
                 stop = isCallLate ? Stop.CALL_TIMEOUT : Stop.TOTAL_TIMEOUT;
                 expired = true;
@@ -175,7 +184,17 @@ public final class CallTimer {
         return expired;
     }
 
-    /** Returns the nanoseconds of the longest call in each contract that was charged any time. */
+    private ContractId slowest() {
+        return Collections.max(ownNanos.entrySet(), Map.Entry.comparingByValue())
+                .getKey();
+    }
+
+    /** After expiry, returns the contract that holds the executing thread. It need not be the slowest. */
+    public synchronized ContractId stoppedIn() {
+        return running;
+    }
+
+    /** Returns for each contract the nanoseconds of the longest call in which it was the slowest. */
     public synchronized Map<ContractId, Long> longestCalls() {
         return Map.copyOf(longestCalls);
     }
@@ -197,8 +216,8 @@ public final class CallTimer {
         return stop == reason;
     }
 
-    /** Returns the application contracts that the current call has reached; after expiry, only the one that was running. */
+    /** Returns the application contracts that the current call has reached; after expiry, only the slowest. */
     public synchronized List<ContractId> contracts() {
-        return expired ? List.of(running) : reached;
+        return expired ? List.of(slowest()) : reached;
     }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.tallystick.internal.limiter.CallTimer;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Parameters;
 import org.tallystick.testkit.MockVerifier;
 import org.tallystick.testkit.UncheckedContract;
@@ -29,6 +31,11 @@ import org.tallystick.testkit.UncheckedContract;
 class CallWatchdogTest {
     private static final ContractSet CONTRACTS =
             ContractSet.of(List.of(new UncheckedContract(0, () -> {})), new MockVerifier());
+    private static final Parameters ONE_SECOND_VIEWS = Parameters.DEFAULT.toBuilder()
+            .viewTimeout(Duration.ofSeconds(1), Duration.ofSeconds(1))
+            .build();
+    private static final ContractId SLOW = new ContractId("slow");
+    private static final ContractId FAST = new ContractId("fast");
 
     private final SystemRuntime runtime = new SystemRuntime("watchdog", (thread, thrown) -> {});
     private final CallWatchdog watchdog = new CallWatchdog(
@@ -77,6 +84,77 @@ class CallWatchdogTest {
             release.complete("late");
         }
         await().until(() -> watchdog.suspended().isEmpty());
+    }
+
+    /** Runs one call under a leader's timer, for code that reports its own time. */
+    private static CallTimer runScripted(CallWatchdog scripted, Consumer<CallTimer> code) {
+        CallTimer timer = scripted.leaderTimer(CONTRACTS, ONE_SECOND_VIEWS);
+        var unused = scripted.run(CONTRACTS, timer, () -> {
+            timer.startCall(contract -> true);
+            code.accept(timer);
+            return "done";
+        });
+        return timer;
+    }
+
+    private static CallWatchdog scripted() {
+        return new CallWatchdog(
+                (task, shouldAbandon) -> new FutureTask<>(task, null).run(), // swallows the Error of a stopped call
+                () -> 0);
+    }
+
+    private static boolean spend(CallTimer timer, ContractId contract, long millis) {
+        return CallTimer.time(contract, () -> timer.elapse(millis * 1_000_000));
+    }
+
+    @Test
+    void aTimeoutIsAttributedToTheContractThatUsedMostOfTheTime() {
+        CallWatchdog scripted = scripted();
+        CallTimer timer = runScripted(scripted, call -> {
+            spend(call, SLOW, 2_990);
+            CallTimer.time(SLOW, () -> spend(call, FAST, 20));
+        });
+
+        assertThat(timer.isStoppedBy(CallTimer.Stop.CALL_TIMEOUT)).isTrue();
+        assertThat(timer.contracts()).containsExactly(SLOW);
+        assertThat(List.of(SLOW, FAST)).filteredOn(scripted::isOnProbation).containsExactly(SLOW);
+        assertThat(runScripted(scripted, call -> spend(call, FAST, 2_000)).isExpired())
+                .as("the callee still has its warm-up time")
+                .isFalse();
+    }
+
+    @Test
+    void aCallHasTheWarmUpTimeOfItsSlowestContract() {
+        CallWatchdog scripted = scripted();
+        runScripted(scripted, call -> spend(call, FAST, 1_500)); // ends its warm-up
+        Consumer<CallTimer> slowThenFast = call -> {
+            spend(call, SLOW, 2_000);
+            spend(call, FAST, 1);
+        };
+
+        assertThat(runScripted(scripted, slowThenFast).isExpired()).isFalse();
+        CallTimer warm = runScripted(scripted, call -> {
+            spend(call, SLOW, 990);
+            spend(call, new ContractId("cold"), 20);
+        });
+        assertThat(warm.isExpired()).isTrue();
+        assertThat(warm.contracts()).containsExactly(SLOW);
+    }
+
+    @Test
+    void aThreadThatDoesNotReturnCountsAgainstTheContractThatHoldsIt() {
+        CallWatchdog neverEnding = new CallWatchdog((task, shouldAbandon) -> {}, () -> 0);
+        for (int i = 0; i < CallWatchdog.MAX_ABANDONED; i++) {
+            CallTimer timer = new CallTimer(contract -> 1_000_000_000, 9_000_000_000L);
+            assertThatThrownBy(() -> timer.run(() -> {
+                        spend(timer, SLOW, 990);
+                        spend(timer, FAST, 20);
+                    }))
+                    .hasMessage("a timeout");
+            assertThat(neverEnding.run(CONTRACTS, timer, () -> "done")).isEmpty();
+        }
+
+        assertThat(neverEnding.suspended()).containsExactly(FAST);
     }
 
     @Test
