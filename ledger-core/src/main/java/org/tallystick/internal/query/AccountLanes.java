@@ -260,17 +260,44 @@ public final class AccountLanes {
                 } else if (backend.isPermanent(cause) && slot.taken.completeExceptionally(cause)) {
                     release(slot);
                 }
+            } else if (slot.pin.isPresent() && !holdsLane(slot)) {
+                return; // it has lent its lane during this read
             } else if (!slot.taken.isDone()) {
                 if (slot.pin.isEmpty()
                         || next >= slot.pin.get().minSequence()
                         || slot.pin.get().hasExpired(backend.provenTime())) {
                     slot.sequence = next;
                     slot.taken.complete(slot);
+                } else {
+                    lendLane(slot);
                 }
             } else if (next > slot.sequence) {
                 release(slot);
             }
         });
+    }
+
+    private synchronized boolean holdsLane(Slot slot) {
+        Account account = accounts.get(slot.account);
+        return account != null && slot.equals(account.lanes().get(slot.lane));
+    }
+
+    /**
+     * Gives the lane of a pinned call that cannot be signed yet to a call that has found none, which may be the {@link BlockTimeProbe}
+     * that ends the pin. The pinned call waits for its lane again.
+     */
+    private void lendLane(Slot pinned) {
+        Slot borrower;
+        synchronized (this) {
+            Account account = accounts.get(pinned.account);
+            if (account == null || account.waiting().isEmpty() || pinned.taken.isDone() || !account.remove(pinned)) {
+                return;
+            }
+            borrower = account.waiting().remove();
+            account.put(pinned.lane, borrower);
+            account.pinned().add(pinned);
+        }
+        read(borrower);
     }
 
     /** Releases a lane, unless another call has since acquired it. */

@@ -7,14 +7,17 @@ import org.tallystick.contract.batch.BatchContract;
 /**
  * Advances the {@linkplain SigningBackend#provenTime proven block time}, so that a {@link LanePin} can end. An idle ledger writes
  * no block, so the probe is a call without effect, whose receipt proves the time of its block. The host's clock only decides when
- * to send one. Thread-safe.
+ * to send one. A gateway can run a probe and hide its receipt, so the minimum pause doubles, which bounds the fees. Thread-safe.
  */
 final class BlockTimeProbe {
     /** Always the same, so that the probes of an account leave one record at most. */
     private static final String IDEMPOTENCY_KEY = "tallystick:block-time";
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-    private static final long MAX_PAUSE_MILLIS = 30_000;
+    private static final long FIRST_BACKOFF_MILLIS = 2_000;
+
+    /** The longest pause for a proven time that lags behind, since a probe may have failed to advance it. */
+    private static final long MAX_LAG_MILLIS = 30_000;
 
     private final SigningBackend backend;
     private final RetryDelays retryDelays;
@@ -27,20 +30,21 @@ final class BlockTimeProbe {
 
     /** Sends probes once a pin should have expired, until it has, or the round that waits for it no longer does. */
     void sendWhileWaiting(SigningAccountClient client, LanePin pin, CompletableFuture<?> waiting) {
-        poll(client, pin, waiting, pin.validUntil());
+        poll(client, pin, waiting, pin.validUntil(), FIRST_BACKOFF_MILLIS);
     }
 
-    private void poll(SigningAccountClient client, LanePin pin, CompletableFuture<?> waiting, long dueAfter) {
+    private void poll(
+            SigningAccountClient client, LanePin pin, CompletableFuture<?> waiting, long dueAfter, long backoffMillis) {
         var unused = retryDelays.after(POLL_INTERVAL).thenAccept(isOpen -> {
             if (!isOpen || waiting.isDone() || pin.hasExpired(backend.provenTime())) {
                 return;
             } else if (backend.now() <= dueAfter) {
-                poll(client, pin, waiting, dueAfter);
+                poll(client, pin, waiting, dueAfter, backoffMillis);
                 return;
             }
             var unusedProbe = send(client).thenRun(() -> {
-                long remaining = pin.validUntil() - backend.provenTime();
-                poll(client, pin, waiting, backend.now() + Math.min(remaining, MAX_PAUSE_MILLIS));
+                long lag = Math.min(pin.validUntil() - backend.provenTime(), MAX_LAG_MILLIS);
+                poll(client, pin, waiting, backend.now() + Math.max(lag, backoffMillis), 2 * backoffMillis);
             });
         });
     }

@@ -450,6 +450,50 @@ class WriteQueuesTest {
         assertThat(inFlight).extracting(WriteQueuesTest::positionOf).containsExactly("0/0");
     }
 
+    /** Leaves a pin that only its expiry can end, and returns that time. */
+    private long pinToAFalseSequenceNumber() {
+        backend.trustsRejections = false;
+        backend.nextSequence = 50;
+        append(0, 0);
+        settle();
+        backend.nextSequence = 0;
+        long expiry = inFlight.get(0).body().validUntil();
+        reject(Rejection.Reason.QUOTA_EXCEEDED);
+        run(Duration.ofSeconds(61));
+        return expiry;
+    }
+
+    @Test
+    void aWriteThatWaitsInTheOnlyLaneLendsItToTheProbe() {
+        backend.parameters = Parameters.DEFAULT.toBuilder().maxLanes(1).build();
+        long expiry = pinToAFalseSequenceNumber();
+
+        CompletableFuture<Long> pinned = append(1, 0);
+        run(Duration.ofSeconds(2));
+        finaliseProbeAt(expiry + 1);
+        executeNext();
+
+        assertThat(pinned).isCompletedWithValue(0L);
+    }
+
+    @Test
+    void aGatewayThatHidesTheReceiptsOfProbesGetsFewOfThem() {
+        backend.provenTime = pinToAFalseSequenceNumber(); // the next block would end the pin
+
+        CompletableFuture<Long> pinned = append(1, 0);
+        int probes = 0;
+        for (int second = 0; second < 62; second++) {
+            run(Duration.ofSeconds(1));
+            if (!inFlight.isEmpty()) {
+                probes++;
+                reject(Rejection.Reason.QUOTA_EXCEEDED);
+            }
+        }
+
+        assertThat(outcomes(List.of(pinned))).containsExactly("EXPIRED");
+        assertThat(probes).isBetween(2, 5);
+    }
+
     private void finaliseProbeAt(long blockTime) {
         assertThat(inFlight).singleElement().extracting(Submitted::call).isInstanceOf(BatchContract.CloseKey.class);
         backend.provenTime = blockTime;
