@@ -437,7 +437,7 @@ class GovernedLedgerIT {
         delegate.call(new AccountsContract.Complete(alice.id(), newKeys)).get();
         AccountClient again = ledger.account(alice.id(), List.of(newKey));
 
-        assertThat(pending.get()).isInstanceOf(SubmitResult.Dropped.class);
+        assertThat(pending.get()).isInstanceOf(SubmitResult.Indeterminate.class);
         assertThat(rejection(again)).isEmpty();
         assertThat(rejection(ledger.account(key))).contains(Rejection.Reason.WRONG_SIGNERS);
         assertThat(awaitSynchronized(1)

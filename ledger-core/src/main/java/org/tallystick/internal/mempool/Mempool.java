@@ -59,7 +59,7 @@ public final class Mempool {
     /**
      * A transaction that was removed without becoming final, with the reason.
      *
-     * @param isPermanent false if it may become valid again, in which case another node may still include it
+     * @param isPermanent false if it, or a copy with other signatures, may become valid again, in which case another node may still include it
      */
     public record Dropped(EncodedTransaction transaction, String reason, boolean isPermanent) {}
 
@@ -389,7 +389,7 @@ public final class Mempool {
     public synchronized List<Dropped> dropUnauthorized(Predicate<AccountId> changed, StateReads state) {
         return dropIf(
                 "its account's keys have changed, or the account is no longer admitted",
-                /* isPermanent= */ true,
+                /* isPermanent= */ false,
                 entry -> !validator.isStillAuthorized(entry, changed, state));
     }
 
@@ -397,7 +397,7 @@ public final class Mempool {
     synchronized List<Dropped> dropDisallowed(Parameters parameters) {
         return dropIf(
                 "the ledger's parameters no longer allow it",
-                /* isPermanent= */ true,
+                /* isPermanent= */ false,
                 entry -> entry.transaction().size() > parameters.maxTransactionBytes()
                         || entry.body().lane() >= parameters.maxLanes()
                         || entry.body().resourceLimit() > parameters.maxResourceLimit());

@@ -40,9 +40,10 @@ public final class Refusals {
         return refusal.reason() == Rejection.Reason.SEQUENCE_USED || refusal.reason() == Rejection.Reason.EXPIRED;
     }
 
+    /** Whether the body alone causes a refusal. The id does not cover the signatures, so a copy with other ones may be valid. */
     private static boolean isInvalidAnywhere(Rejection refusal) {
         return switch (refusal.reason()) {
-            case MALFORMED, WRONG_CHAIN, BAD_SIGNATURE -> true;
+            case MALFORMED, WRONG_CHAIN -> true;
             default -> false;
         };
     }

@@ -136,7 +136,9 @@ class LocallySignedTest {
 
     @Test
     void anApplicationsOwnSignerIsVerified() {
-        assertRejected(call(ledger.account(delegatingTo(alice))), Reason.BAD_SIGNATURE);
+        CompletableFuture<SubmitResult> signedOnlyOnce = call(ledger.account(delegatingTo(alice)));
+        assertRejected(signedOnlyOnce, Reason.BAD_SIGNATURE);
+        assertThat(await(signedOnlyOnce)).isInstanceOf(SubmitResult.Rejected.class);
         assertRejected(call(ledger.account(jointId, List.of(alice, delegatingTo(bob)))), Reason.BAD_SIGNATURE);
     }
 

@@ -43,7 +43,7 @@ class AccountKeysTest {
             alice.call(new ChangeKeys(new Keys(List.of(NEW.publicKey()), 1, List.of())))
                     .get(20, TimeUnit.SECONDS);
             assertThat(pending.get(20, TimeUnit.SECONDS))
-                    .isEqualTo(new SubmitResult.Dropped(
+                    .isEqualTo(new SubmitResult.Indeterminate(
                             TransactionCodec.id(waits),
                             "its account's keys have changed, or the account is no longer admitted"));
 
@@ -54,6 +54,18 @@ class AccountKeysTest {
                             rejected -> assertThat(rejected.rejection().reason())
                                     .isEqualTo(Rejection.Reason.WRONG_SIGNERS));
             ledger.account(alice.id(), List.of(NEW)).call(issue).get(20, TimeUnit.SECONDS);
+
+            Transaction missing = Transaction.builder(ledger.chainId(), alice.id())
+                    .laneAndSequence(9, 0)
+                    .validUntil(Instant.ofEpochMilli(waits.validUntil()))
+                    .call(TokenContract.ID, waits.call())
+                    .build();
+            for (Transaction body : List.of(missing, waits)) {
+                assertThat(ledger.submitForOutcome(TransactionCodec.sign(body, List.of(NEW)))
+                                .get(20, TimeUnit.SECONDS))
+                        .as("the same id can run with other signatures")
+                        .isInstanceOf(SubmitResult.Final.class);
+            }
         }
     }
 }

@@ -370,6 +370,21 @@ class SoloNodeTest {
     }
 
     @Test
+    void aCopyOfAFinalTransactionWithOtherSignaturesIsNeverRejected() throws Exception {
+        Ledger ledger = open(new SoloLedger());
+        SignedTransaction good = sign(ledger, 0, TOKEN, TokenCalls.issue("EUR", aliceId, 1));
+        receipt(ledger.submitForOutcome(good));
+        TransactionSignature invalid = new TransactionSignature(alice.publicKey(), Bytes.wrap(new byte[64]));
+
+        assertThat(List.of(
+                        new SignedTransaction(good.body(), List.of(invalid)),
+                        TransactionCodec.sign(good.body(), List.of(MockSigner.numbered(9)))))
+                .map(copy -> ledger.submitForOutcome(copy).join())
+                .allMatch(
+                        result -> result instanceof SubmitResult.Indeterminate || result instanceof SubmitResult.Final);
+    }
+
+    @Test
     void badCopyOfATransactionDoesNotEndTheWaitForTheGoodOne() throws Exception {
         Ledger ledger = open(new SoloLedger());
         Bytes issue = TokenCalls.issue("EUR", aliceId, 1);
