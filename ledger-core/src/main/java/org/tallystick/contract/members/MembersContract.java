@@ -38,6 +38,7 @@ import org.tallystick.contract.members.QuotaRecords.SetDefaultQuota;
 import org.tallystick.contract.members.QuotaRecords.SetQuota;
 import org.tallystick.contract.members.QuotaRecords.Usage;
 import org.tallystick.internal.contract.ActionTracker;
+import org.tallystick.internal.contract.LibraryReverts;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.text.Names;
 import org.tallystick.model.AccountId;
@@ -105,7 +106,10 @@ public final class MembersContract extends RecordContract {
     @Label(in = "nl", value = "Verwijder de node {node.key} van {organisation}.")
     public record RemoveNode(@MaxBytes(64) String organisation, NodeId node) implements Call<Void> {}
 
-    /** Gives an account write access. In a proposal, first removes it from any other organisation. */
+    /**
+     * Gives an account write access. In a proposal, first removes it from any other organisation. Reverts for the account of an
+     * active contract, which belongs to no organisation.
+     */
     @Label(in = "en", value = "Admit the account {account} of {organisation}.")
     @Label(in = "nl", value = "Laat het account {account} van {organisation} toe.")
     public record AdmitAccount(@MaxBytes(64) String organisation, AccountId account) implements Call<Void> {
@@ -384,6 +388,9 @@ public final class MembersContract extends RecordContract {
         AccountId account = call.account();
         Organisation organisation = find(MembersState.directory(context), name);
         requireGatekeeper(context, name);
+        if (((SystemContext) context).isContractAccount(account)) {
+            throw LibraryReverts.of("contract-account"); // a gatekeeper could remove it, and so end its allowances
+        }
         Membership before = MembersState.membership(context, account);
         if (!before.organisation().equals(Optional.of(name))) {
             ActionTracker.requireNotOverruled(context, ACCOUNT_REMOVED, accounts.stateKey(account));

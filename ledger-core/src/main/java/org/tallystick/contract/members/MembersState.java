@@ -1,6 +1,7 @@
 package org.tallystick.contract.members;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,6 +97,17 @@ public final class MembersState {
         boolean removedWithOrganisation = number.isPresent() && organisation.isEmpty();
         long counted = TABLES.removals.get(state, account).orElse(0L);
         return new Membership(organisation, removedWithOrganisation ? counted + 1 : counted);
+    }
+
+    /**
+     * Returns the state changes that end an account's admission, if it has one, but keep its removal count, and so its roles and
+     * allowances. An empty value removes its key.
+     */
+    public static Map<Bytes, Optional<Bytes>> detach(StateReader state, AccountId account) {
+        if (organisationOf(state, account).isEmpty()) {
+            return Collections.emptyMap();
+        }
+        return Collections.singletonMap(TABLES.accounts.stateKey(account), Optional.empty());
     }
 
     /**

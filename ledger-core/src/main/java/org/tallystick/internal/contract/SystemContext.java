@@ -36,6 +36,9 @@ public interface SystemContext extends CallContext, ApprovalContext {
     /** Returns whether a contract is active and has the named call. The empty name matches any call. */
     boolean hasCall(String contract, String call);
 
+    /** Returns whether an account is that of an active contract. */
+    boolean isContractAccount(AccountId account);
+
     /** Reverts if an emergency stop has paused a call of this contract. A call that does the work of others checks those. */
     void requireRunning(Object call) throws ContractRevert;
 

@@ -393,6 +393,11 @@ final class ContractCallContext implements SystemContext, BridgeContext {
     }
 
     @Override
+    public boolean isContractAccount(AccountId account) {
+        return contracts.byId().keySet().stream().anyMatch(id -> id.account().equals(account));
+    }
+
+    @Override
     public List<Bytes> dueCalls(ContractId of) throws ContractRevert {
         return readOnlyStateOf(of).dueCalls(timestamp());
     }

@@ -19,6 +19,7 @@ import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.SchemaHistory;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.state.StateReads;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerConfig;
@@ -45,7 +46,7 @@ final class ReleaseActivation {
         LedgerConfig config = parent.epochInfo().config();
         StateReader registry = block.of(RegistryContract.ID);
         if (!parent.versions().replaced().isEmpty()) {
-            write(RegistryState.removeReplaced(registry), block);
+            write(RegistryContract.ID, RegistryState.removeReplaced(registry), block);
         }
         for (Release release : versions(parent, block.changes()).coming()) {
             long since = release.isProtocol() ? next + 1 : next; // an empty block ends the epoch first
@@ -58,8 +59,11 @@ final class ReleaseActivation {
                     var version = new Versions.ActiveVersion(release.name(), release.version(), release.code(), since);
                     SchemaHistory.add(block, version, schemaOf(release, registry))
                             .forEach(block::change);
+                    // The account follows from the name, so a gatekeeper can have admitted it in advance.
+                    AccountId account = new ContractId(release.name()).account();
+                    write(MembersContract.ID, MembersState.detach(block.of(MembersContract.ID), account), block);
                 }
-                write(RegistryState.activate(registry, release, since), block);
+                write(RegistryContract.ID, RegistryState.activate(registry, release, since), block);
             }
         }
     }
@@ -70,8 +74,8 @@ final class ReleaseActivation {
                 .orElseGet(() -> BuiltInContracts.schema(new ContractId(release.name())));
     }
 
-    private static void write(Map<Bytes, Optional<Bytes>> ofRegistry, StateOverlay block) {
-        ofRegistry.forEach((key, value) -> block.change(key(RegistryContract.ID, key), value));
+    private static void write(ContractId contract, Map<Bytes, Optional<Bytes>> changes, StateOverlay block) {
+        changes.forEach((key, value) -> block.change(key(contract, key), value));
     }
 
     /** Needs a quorum and, during the grace period, all validators. One whose node was removed executes nothing, and is ignored. */

@@ -28,6 +28,9 @@ public final class RevertText {
                     "revoke-gatekeeper-alone",
                     "a gatekeeper for all organisations could make the other calls revert, and so keep its role;"
                             + " revoke it in a proposal of its own"),
+            Map.entry(
+                    "contract-account",
+                    "a contract belongs to no organisation, and needs no admission; give it roles with GrantToGuest"),
             Map.entry("signer-withdrawn", "a device that signed this order was withdrawn; reject the order"),
             Map.entry("overtaken", "this would undo what was done after it was prepared; prepare it again"),
             Map.entry("superseded", "its signer has made a statement that ends later; sign a new one"),

@@ -249,6 +249,17 @@ class RemovalTest {
     }
 
     @Test
+    void nobodyAdmitsAContractAndTheGovernorsGiveItRolesAsAGuest() throws ContractRevert {
+        AccountId contract = TokenContract.ID.account();
+        decide(grant(MembersContract.GATEKEEPER, clerk, "delft"), invite("reader", contract));
+
+        assertReverts("contract-account", () -> harness.call(clerk, new AdmitAccount("delft", contract)));
+        assertReverts("contract-account", () -> decide(new AdmitAccount("delft", contract)));
+        assertReverts("NotAMember", () -> harness.call(clerk, new RemoveAccount("delft", contract)));
+        assertThat(reads(contract)).isTrue();
+    }
+
+    @Test
     void onlyGovernorsUploadAndTheirVotesKeepReservedCapacity() throws ContractRevert {
         Bytes bytes = Bytes.wrap(new byte[RegistryContract.UploadPart.MAX_BYTES]);
         Call<?> part = new RegistryContract.UploadPart(Hash.ZERO, ContractCode.MAX_BYTES, 0, bytes);

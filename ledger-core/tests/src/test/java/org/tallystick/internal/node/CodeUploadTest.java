@@ -15,6 +15,7 @@ import static org.tallystick.internal.node.FeeLedger.until;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -44,8 +45,10 @@ import org.tallystick.api.ProofRequest;
 import org.tallystick.api.RevertedException;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.OpenProposal;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryContract.RemoveUpload;
 import org.tallystick.contract.registry.RegistryContract.UploadPart;
@@ -54,6 +57,8 @@ import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.state.SchemaHistory;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Hash;
@@ -115,6 +120,44 @@ class CodeUploadTest {
         return parts.stream()
                 .filter(entry -> entry.value().orElseThrow().size() >= PART)
                 .count();
+    }
+
+    @Test
+    void aContractWhoseAccountWasAdmittedInAdvanceBelongsToNoOrganisation() {
+        fees.solo.contract(new MembersContract()).contract(new AccessContract());
+        Ledger ledger = fees.open();
+        ContractCode code = LedgerGovernance.codeOf(new Neighbours.Asking());
+        AccountId contract = code.id().account();
+        fees.decide(
+                OWN,
+                SECOND,
+                new MembersContract.AdmitOrganisation("rogue"),
+                new MembersContract.AdmitAccount("rogue", id(USER)),
+                new AccessContract.Grant(
+                        new AccessContract.Holder(MembersContract.GATEKEEPER, id(USER), "rogue"),
+                        AccessContract.Terms.UNLIMITED));
+        fees.call(USER, new MembersContract.AdmitAccount("rogue", contract));
+        Hash euro = fees.call(OWN, new TokenContract.Issue("EUR", id(OWN), Amount.of(100)));
+        fees.call(OWN, new TokenContract.Approve(euro, contract, Amount.of(50), Instant.parse("2999-01-01T00:00:00Z")));
+
+        fees.decide(OWN, SECOND, fees.upload(OWN, code));
+        until(() -> ledger.query(new RegistryContract.AllVersions())
+                        .join()
+                        .versionOf(code.id().name())
+                > 0);
+
+        assertThat(ledger.query(new MembersContract.OrganisationOf(contract)).join())
+                .isEmpty();
+        assertThatExceptionOfType(RevertedException.class)
+                .isThrownBy(() -> fees.call(USER, new MembersContract.RemoveAccount("rogue", contract)));
+        assertThatExceptionOfType(RevertedException.class)
+                .isThrownBy(() -> fees.call(USER, new MembersContract.AdmitAccount("rogue", contract)))
+                .withMessageContaining("GrantToGuest");
+        fees.decide(OWN, SECOND, new MembersContract.RemoveOrganisation("rogue"));
+        assertThat(ledger.query(new TokenContract.AllowanceOf(euro, id(OWN), contract))
+                        .join())
+                .map(TokenContract.Allowance::amount)
+                .contains(Amount.of(50));
     }
 
     @Test
