@@ -16,6 +16,7 @@ const { cellOf, columnsOf, typeIn } = await import('#gateway/js/page/columns.js'
 const { control } = await import('#gateway/js/page/controls.js');
 const { el } = await import('#gateway/js/page/elements.js');
 const { byteSize, decimalNumber, duration, lengthOfTime, quantity } = await import('#gateway/js/page/formats.js');
+const { provenAssets } = await import('#gateway/js/page/labels.js');
 const { hadNoEffect } = await import('#gateway/js/page/proofs.js');
 const { checkAsSeen } = await import('#gateway/js/page/screens/governance.js');
 const { commissionOf, sharesFor } = await import('#gateway/js/page/screens/stake.js');
@@ -344,7 +345,11 @@ test('no field lets the browser keep what is typed, unless it asks for that', (c
   assert.equal(el('input', { autocomplete: 'name' }).getAttribute('autocomplete'), 'name');
 });
 
-test('a form takes the entries of a map, which are encoded in order and shown', (context) => {
+/**
+ * Installs a fake document for one test. Returns a function that finds its elements by name.
+ * @param {import('node:test').TestContext} context
+ */
+function fakeDocument(context) {
   /** @type {any[]} */
   const elements = [];
   class FakeElement extends EventTarget {
@@ -355,6 +360,7 @@ test('a form takes the entries of a map, which are encoded in order and shown', 
     constructor(name) {
       super();
       this.name = name;
+      this.addEventListener('input', () => /** @type {any} */ (this).oninput?.());
       elements.push(this);
     }
     setAttribute() {}
@@ -369,7 +375,37 @@ test('a form takes the entries of a map, which are encoded in order and shown', 
   const createElement = (/** @type {string} */ name) => new FakeElement(name);
   Object.assign(globalThis, { document: { createElement }, Node: FakeElement });
   context.after(() => ['document', 'Node'].forEach((name) => Reflect.deleteProperty(globalThis, name)));
-  const named = (/** @type {string} */ name) => elements.filter((element) => element.name === name);
+  return (/** @type {string} */ name) => elements.filter((element) => element.name === name);
+}
+
+test('only in the token contract does a symbol name an asset of the sender', (context) => {
+  const named = fakeDocument(context);
+  const { key } = session;
+  const account = 'a'.repeat(64);
+  Object.assign(session, { key: { account }, client: { contracts: new Map() } });
+  provenAssets.set(`${account} PTS`, { symbol: 'PTS', decimals: 4 });
+  context.after(() => {
+    Object.assign(session, { key });
+    provenAssets.clear();
+  });
+  const Award = [
+    { name: 'symbol', type: 'text', max: 32 },
+    { name: 'amount', type: 'amount', unit: '{symbol}' },
+  ];
+  const amountIn = (/** @type {string} */ contract) => {
+    const start = named('input').length;
+    const form = control(/** @type {any} */ ({ ...RECORDS_SCHEMA, contract, types: { Award } }), { type: 'Award' });
+    named('input')[start].value = 'PTS';
+    named('div').forEach((element) => element.dispatchEvent(new Event('input')));
+    named('input').at(-1).value = '12';
+    return form.read().amount;
+  };
+
+  assert.deepEqual(['token', 'points'].map(amountIn), ['120000', '12']);
+});
+
+test('a form takes the entries of a map, which are encoded in order and shown', (context) => {
+  const named = fakeDocument(context);
   const type = { type: 'map', key: { type: 'int' }, of: { type: 'text', max: 9 }, max: 9 };
 
   const form = control(RECORDS_SCHEMA, type, 'Names');

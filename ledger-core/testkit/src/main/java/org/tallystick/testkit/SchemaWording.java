@@ -41,7 +41,7 @@ public final class SchemaWording {
     public static void check(RecordContract contract, Set<String> withoutUnit, String... languages) {
         ContractSchema schema = contract.codec().schema();
         SchemaParts parts = new SchemaParts(schema);
-        SortedSet<String> faults = new TreeSet<>(new UnitChecker(parts, withoutUnit).find());
+        SortedSet<String> faults = new TreeSet<>(new UnitChecker(schema.contract(), parts, withoutUnit).find());
         for (String language : List.of(languages)) {
             faults.addAll(new LabelChecker(schema, parts, language).find());
         }

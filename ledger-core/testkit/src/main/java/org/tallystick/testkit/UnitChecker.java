@@ -5,13 +5,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.schema.FieldPath;
 import org.tallystick.internal.schema.Units;
+import org.tallystick.model.ContractId;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 
 /** Finds the amounts that would be displayed without a unit. */
-record UnitChecker(SchemaParts parts, Set<String> exempt) {
+record UnitChecker(ContractId contract, SchemaParts parts, Set<String> exempt) {
     List<String> find() {
         List<String> problems = new ArrayList<>();
         Set<String> unitsOfAmounts = new HashSet<>();
@@ -44,10 +46,13 @@ record UnitChecker(SchemaParts parts, Set<String> exempt) {
         return problems;
     }
 
-    /** The {@code token} contract also names an asset by its symbol. */
-    private static boolean namesAsset(RecordType record, String path) {
+    /** A symbol is enough next to its decimals, as in {@code Asset}, or in {@code token}, where the sender is the issuer. */
+    private boolean namesAsset(RecordType record, String path) {
+        boolean isKnownSymbol = path.equals("symbol")
+                && (contract.equals(TokenContract.ID)
+                        || FieldPath.field(record, "decimals").isPresent());
         return FieldPath.field(record, path)
-                .filter(field -> SchemaParts.content(field.type()) == FieldType.Basic.HASH || path.equals("symbol"))
+                .filter(field -> SchemaParts.content(field.type()) == FieldType.Basic.HASH || isKnownSymbol)
                 .isPresent();
     }
 

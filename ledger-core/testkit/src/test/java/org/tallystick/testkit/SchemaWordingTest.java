@@ -19,6 +19,7 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.Statement;
 import org.tallystick.contract.Unit;
+import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
@@ -94,7 +95,11 @@ class SchemaWordingTest {
         record Offer(
                 Hash currency,
                 @Unit("{currency}") Amount price,
-                @Unit("{asset}") Amount deposit) implements Call<Void> {}
+                @Unit("{asset}") Amount deposit,
+                String symbol,
+                @Unit("{symbol}") Amount reward,
+                TokenContract.Asset described)
+                implements Call<Void> {}
 
         Market() {
             super("market", 1);
@@ -147,7 +152,9 @@ class SchemaWordingTest {
     void theUnitOfATokenMustNameTheFieldWithItsId() {
         assertThatThrownBy(() -> SchemaWording.check(new Market()))
                 .hasMessageContaining("the unit of Offer.deposit needs an asset id at asset")
-                .hasMessageNotContaining("Offer.price");
+                .hasMessageContaining("the unit of Offer.reward needs an asset id at symbol")
+                .hasMessageNotContaining("Offer.price")
+                .hasMessageNotContaining("the unit of Asset.");
     }
 
     @Test

@@ -72,12 +72,12 @@ final class TokenAmounts {
                     Optional.of(new Asset(
                             sender.get(), symbol, create.decimals(), create.cap(), Amount.ZERO, Amount.ZERO)));
         }
-        toUnits("", call, given);
+        toUnits(contract, "", call, given);
     }
 
-    private void toUnits(String path, FieldType type, Map<String, String> given) {
+    private void toUnits(ContractId contract, String path, FieldType type, Map<String, String> given) {
         if (type instanceof FieldType.Maybe maybe) {
-            toUnits(path, maybe.of(), given);
+            toUnits(contract, path, maybe.of(), given);
         } else if (type == FieldType.Basic.ACCOUNT) {
             requireKnownContract(path, given.getOrDefault(path, ""));
         } else if (type instanceof RecordType record) {
@@ -86,9 +86,10 @@ final class TokenAmounts {
                 Optional<String> assetPath = field.unit().flatMap(Units::assetPath);
                 if (assetPath.isPresent() && isAmount(field.type())) {
                     String named = given.getOrDefault(path + "." + assetPath.get(), "");
-                    given.computeIfPresent(at, (unused, text) -> toUnits(at.substring(1), text, assetNamed(named)));
+                    given.computeIfPresent(
+                            at, (unused, text) -> toUnits(at.substring(1), text, assetNamed(contract, named)));
                 } else {
-                    toUnits(at, field.type(), given);
+                    toUnits(contract, at, field.type(), given);
                 }
             }
         }
@@ -108,12 +109,13 @@ final class TokenAmounts {
         return (type instanceof FieldType.Maybe maybe ? maybe.of() : type) == FieldType.Basic.AMOUNT;
     }
 
-    private Optional<Asset> assetNamed(String idOrSymbol) {
+    /** Only in {@code token} does a symbol name an asset of the sender. */
+    private Optional<Asset> assetNamed(ContractId contract, String idOrSymbol) {
         try {
             return asset(
-                    idOrSymbol.length() == 2 * Hash.SIZE
-                            ? (Hash) ValueJson.parse(FieldType.Basic.HASH, idOrSymbol)
-                            : TokenContract.assetId(sender.get(), idOrSymbol));
+                    contract.equals(TokenContract.ID) && idOrSymbol.length() != 2 * Hash.SIZE
+                            ? TokenContract.assetId(sender.get(), idOrSymbol)
+                            : (Hash) ValueJson.parse(FieldType.Basic.HASH, idOrSymbol));
         } catch (IllegalArgumentException malformed) { // reported with the field that names the asset
             return Optional.empty();
         }

@@ -27,10 +27,12 @@ import org.tallystick.api.CallResult;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.Unit;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.approvals.ApprovalsContract.Approve;
@@ -46,6 +48,7 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Notebook;
@@ -65,8 +68,11 @@ class SeveralCallsTest {
     public static final class Tally extends RecordContract {
         public record Total(Map<String, Long> counts, Set<String> skipped) implements Query<Map<String, Long>> {}
 
+        public record Award(String symbol, @Unit("{symbol}") Amount amount) implements Call<Void> {}
+
         public Tally() {
             super("tally", 1);
+            voidCall(Award.class, (award, context) -> {});
             query(Total.class, (total, state) -> {
                 Map<String, Long> kept = new HashMap<>(total.counts());
                 total.skipped().forEach(kept::remove);
@@ -130,6 +136,14 @@ class SeveralCallsTest {
 
         assertThat(run(balance + TokenContract.ID.account(), Exit.OK)).contains("3 NOK");
         assertThat(run(balance + "contract:token", Exit.OK)).contains("3 NOK");
+    }
+
+    @Test
+    void onlyInTheTokenContractDoesASymbolNameAnAssetOfTheSender() {
+        run("call token CreateAsset symbol=PTS decimals=4", Exit.OK);
+
+        assertThat(run("call tally Award symbol=PTS amount=12.50", Exit.USAGE)).contains("knows no such asset");
+        run("call tally Award symbol=PTS amount=1250", Exit.OK);
     }
 
     @Test

@@ -270,7 +270,7 @@ function measuredControl(schema, field, name, leaders) {
   const readOwner = () => {
     try {
       const values = Array.from(leaders, ([leader, { read }]) => [leader, read()]);
-      return { issuer: session.key?.account, ...Object.fromEntries(values) };
+      return { issuer: schema.contract === 'token' && session.key?.account, ...Object.fromEntries(values) };
     } catch {
       // A nested record cannot be read until it is filled in.
       return undefined;
