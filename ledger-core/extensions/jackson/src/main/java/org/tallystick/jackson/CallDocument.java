@@ -6,6 +6,7 @@ import org.tallystick.api.CallOutcome;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Outcome;
@@ -20,7 +21,12 @@ import org.tallystick.model.Receipt;
 record CallDocument(Optional<Hash> id, String status, Optional<String> detail, Optional<CallReceipt> receipt) {
     /** The part that a final transaction has. */
     record CallReceipt(
-            long height, int index, Optional<Object> result, Optional<CallRevert> revert, List<CallEvent> events) {}
+            long height,
+            int index,
+            Optional<Object> result,
+            Optional<CallRevert> revert,
+            List<CallEvent> events,
+            Optional<List<String>> revertPath) {}
 
     /** The contract that reverted, and the code of its reason. */
     record CallRevert(String contract, String name) {}
@@ -56,6 +62,10 @@ record CallDocument(Optional<Hash> id, String status, Optional<String> detail, O
         Optional<CallRevert> revert = receipt.outcome() instanceof Outcome.Reverted reverted
                 ? Optional.of(new CallRevert(reverted.contract().name(), reverted.code()))
                 : Optional.empty();
+        Optional<List<String>> revertPath = receipt.outcome() instanceof Outcome.Reverted reverted
+                        && !reverted.path().isEmpty()
+                ? Optional.of(reverted.path().stream().map(ContractId::name).toList())
+                : Optional.empty();
         List<CallEvent> events = call.events().stream()
                 .map(event -> new CallEvent(event.getClass().getSimpleName(), event))
                 .toList();
@@ -63,7 +73,7 @@ record CallDocument(Optional<Hash> id, String status, Optional<String> detail, O
                 Optional.of(receipt.transactionId()),
                 statusOf(receipt.outcome()),
                 detail,
-                Optional.of(new CallReceipt(receipt.height(), receipt.index(), result, revert, events)));
+                Optional.of(new CallReceipt(receipt.height(), receipt.index(), result, revert, events, revertPath)));
     }
 
     private static String statusOf(Outcome outcome) {

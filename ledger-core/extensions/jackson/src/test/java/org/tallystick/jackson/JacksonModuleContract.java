@@ -21,10 +21,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.api.AppendOnlyLog;
+import org.tallystick.api.CallOutcome;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
+import org.tallystick.api.SubmitResult;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.Call;
@@ -34,6 +36,7 @@ import org.tallystick.contract.Event;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.LogContract;
+import org.tallystick.contract.token.TokenContract;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.Town;
 import org.tallystick.internal.codec.JsonText;
@@ -309,6 +312,16 @@ abstract class JacksonModuleContract {
                             .callForOutcome(new Grants.Withdraw(99))
                             .join()))
                     .contains("\"status\":");
+            Outcome nested = new Outcome.Reverted(
+                    TokenContract.ID,
+                    "refused",
+                    Bytes.EMPTY,
+                    OptionalInt.empty(),
+                    List.of(new ContractId("grants"), TokenContract.ID));
+            SubmitResult reverted = new SubmitResult.Final(
+                    new Receipt(receipt.transactionId(), 1, 0, nested, 0, List.of(), receipt.salt()));
+            assertThat(mapper.write(new CallOutcome<>(reverted, new Grants.Withdraw(99), ledger.state())))
+                    .contains("\"revertPath\":[\"grants\",\"token\"]");
             for (Object value : List.of(receipt, proof, result.outcome().submitted(), ledger.head(), ledger.config())) {
                 assertThat(mapper.read(mapper.write(value), value.getClass())).isEqualTo(value);
             }
