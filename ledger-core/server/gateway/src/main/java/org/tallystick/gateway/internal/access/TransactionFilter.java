@@ -2,21 +2,31 @@ package org.tallystick.gateway.internal.access;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractEvent;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.Transaction;
 
 /**
  * Decides which final transactions the reader of one request may see. A proof covers a whole transaction, so a transaction is
- * shown whole or not at all: the reader needs the scopes of each contract that it calls, that emits an event or that reverts.
- * Auxiliary contracts count only if there is no other. Reads on the calling thread; not thread-safe.
+ * shown whole or not at all: the reader needs the scopes of each contract that it calls, that emits an event or that reverts,
+ * also if the revert only fails an order's step or postpones a proposal. Auxiliary contracts count only if there is no other.
+ * Reads on the calling thread; not thread-safe.
  */
 public final class TransactionFilter {
+    private static final ContractCodec APPROVALS = new ApprovalsContract().codec();
+    private static final ContractCodec GOVERNANCE = new GovernanceContract().codec();
+
     private final boolean isUnrestricted;
     private final Set<String> auxiliaryContracts;
     private final Predicate<String> mayReadContract;
@@ -57,10 +67,31 @@ public final class TransactionFilter {
         BatchContract.partsOf(body).forEach(part -> contracts.add(part.contract()));
         ApprovalsContract.partsOf(body).forEach(part -> contracts.add(part.contract()));
         receipt.events().forEach(event -> contracts.add(event.contract().name()));
-        if (receipt.outcome() instanceof Outcome.Reverted reverted) {
-            contracts.add(reverted.contract().name());
-            reverted.path().forEach(contract -> contracts.add(contract.name()));
+        try {
+            revertOf(body, receipt.outcome()).ifPresent(reverted -> {
+                contracts.add(reverted.contract().name());
+                reverted.path().forEach(contract -> contracts.add(contract.name()));
+            });
+            for (ContractEvent event : receipt.events()) {
+                if (event.contract().equals(GovernanceContract.ID)
+                        && GOVERNANCE.event(event) instanceof GovernanceContract.Postponed postponed) {
+                    contracts.add(postponed.contract());
+                }
+            }
+        } catch (MalformedException e) {
+            throw new IllegalStateException("the receipt of a built-in contract does not fit its schema", e);
         }
         return contracts;
+    }
+
+    /** Reads a step's failure from the result, since a repeat has no events. */
+    private static Optional<Outcome.Reverted> revertOf(Transaction body, Outcome outcome) throws MalformedException {
+        Optional<Bytes> result = outcome.returnValue();
+        if (result.isPresent()
+                && body.contract().equals(ApprovalsContract.ID)
+                && APPROVALS.call(body.call()) instanceof ApprovalsContract.Run run) {
+            return APPROVALS.decodeResult(run, result.get()).failure().map(ApprovalsContract.StepFailure::reverted);
+        }
+        return outcome instanceof Outcome.Reverted reverted ? Optional.of(reverted) : Optional.empty();
     }
 }
