@@ -56,7 +56,7 @@ public interface CallContext extends StateReader {
      * Returns the organisation that admitted the sender. Costs up to three reads.
      *
      * @return empty on an open network, which has no organisations, and for keyless senders: the governors' shared account,
-     *     the keeper that runs due calls, and a contract whose account has not been admitted. Present for every other sender.
+     *     the keeper that runs due calls, and a contract that calls another. Present for every other sender.
      */
     default Optional<String> organisation() {
         return membership(sender()).organisation();
