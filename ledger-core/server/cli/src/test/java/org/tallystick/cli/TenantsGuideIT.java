@@ -97,8 +97,8 @@ class TenantsGuideIT extends Terminal {
         assertThat(type("breda", "tenant create solo absent.json breda").err()).contains("there is no template");
         assertThat(type("breda", "tenant set pair gateway.readers=ACCOUNT").err())
                 .contains("64 hexadecimal digits");
-        assertThat(type("breda", "-t pair call token Issue symbol=EUR to=assen amount=1")
-                        .err())
+        // A query, since a call is refused unread as soon as the node notices that its peer is gone.
+        assertThat(type("breda", "-t pair query accounts KeysOf account=assen").err())
                 .contains("64 hexadecimal digits");
         assertThat(type("breda", "-t pair store restore absent").err()).contains("there is no backup");
         assertThat(type("breda", "vote").err()).contains("name a tenant with --tenant");
