@@ -11,7 +11,10 @@ import java.util.regex.Pattern;
  */
 final class DocComments {
     private static final Pattern START_OF_LINE = Pattern.compile("(?m)^ */\\*\\*");
-    private static final Pattern LINE_COMMENT = Pattern.compile("(?m)^ *//.*$");
+
+    /** A comment that fills a line, or follows a statement. Without quotes and slashes, the latter cannot be in a literal. */
+    private static final Pattern LINE_COMMENT = Pattern.compile("(?m)^ *//.*$|(?<=;) // [^'\"`/\n]*$");
+
     private static final Pattern INDENTATION = Pattern.compile("(?m)^ +");
     private static final Pattern STYLE_COMMENT = Pattern.compile("(?m)^/\\*[^*\n]*\\*/$");
     private static final String END = "*/";
@@ -23,7 +26,7 @@ final class DocComments {
         return STYLE_COMMENT.matcher(sheet).replaceAll("");
     }
 
-    /** Removes indentation, and comments that occupy entire lines. Preserves line breaks, so line numbers in errors stay correct. */
+    /** Removes indentation, and comments that end a line. Preserves line breaks, so line numbers in errors stay correct. */
     static String removedFrom(String module) {
         StringBuilder kept = new StringBuilder();
         Matcher start = START_OF_LINE.matcher(module);

@@ -19,6 +19,7 @@ class DocCommentsTest {
         String code = "const base = 'https://example.org';\n";
 
         assertThat(DocComments.removedFrom("// One.\n  // Two.\n" + code)).isEqualTo("\n\n" + code);
+        assertThat(DocComments.removedFrom("go(); // A remark.\n" + code)).isEqualTo("go();\n" + code);
     }
 
     @Test
@@ -36,7 +37,7 @@ class DocCommentsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "go(); // A remark.\n", "const glob = '/** x */';\n", "/** never ends\nconst a = 1;\n"})
+    @ValueSource(strings = {"", "say('a; // b');\n", "const glob = '/** x */';\n", "/** never ends\nconst a = 1;\n"})
     void everythingElseStays(String module) {
         assertThat(DocComments.removedFrom(module)).isEqualTo(module);
     }
