@@ -232,7 +232,24 @@ test('a summary does not attribute a call of a contract to the signer', (context
   const call = { contract: 'proxy', name: 'Forward', value: {}, encoded: '' };
   const event = { contract: 'poll', name: 'Voted', value: {}, encoded: '' };
 
-  assert.equal(el('p', story('SUCCEEDED', { sender: 'ab', call, events: [event] })).textContent, 'A contract voted. ');
+  const summary = el('p', story('SUCCEEDED', { sender: 'ab', call, events: [event] })).textContent;
+
+  assert.match(String(summary), /asked: Forward\. A contract voted\. $/);
+});
+
+test('a summary says why a transaction has not succeeded, with or without the detail of the gateway', (context) => {
+  useTextElements(context);
+  useSession(context, { client: { contracts: new Map() } });
+  const call = { contract: 'a', name: 'Run', value: {} };
+  const reentry = { revert: { contract: 'a', name: 'reentrant-call', encoded: '' }, revertPath: ['a', 'b', 'a'] };
+  /** @type {(status: string, outcome: object, detail?: string) => string} */
+  const summary = (status, outcome, detail) =>
+    String(el('p', story(status, { sender: 'ab', call, events: [], ...outcome }, detail)).textContent);
+
+  assert.match(summary('REVERTED', reentry, 'a > b > a: not again'), /reverted a > b > a: not again$/);
+  assert.match(summary('REVERTED', reentry), /reverted a > b > a: reentrant-call$/);
+  assert.match(summary('FAILED', {}, 'OUT_OF_RESOURCES'), /failed The contract, or one that it called, ran out of/);
+  assert.match(summary('FAILED', {}), /failed $/);
 });
 
 test('durations and decimals are shown with nothing rounded away', () => {

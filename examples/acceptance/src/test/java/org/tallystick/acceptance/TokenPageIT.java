@@ -8,31 +8,59 @@ import static org.tallystick.acceptance.PageIT.press;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Event;
+import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.projection.SqlProjection;
 
-/** The block explorer takes and shows the amounts of a token with its decimals. */
+/** The block explorer takes and shows the amounts of a token with its decimals, and calls between contracts. */
 class TokenPageIT extends InBrowser {
     @TempDir
     private Path directory;
+
+    /** Has no labels. Pays from its own account. */
+    public static final class Till extends RecordContract {
+        public record Refund(Hash asset, int cents) implements Call<Void> {}
+
+        public record Refunded(int cents) implements Event {}
+
+        public record Reenter() implements Call<Void> {}
+
+        public record Crash() implements Call<Void> {}
+
+        public Till() {
+            super("till", 1);
+            voidCall(Refund.class, (refund, context) -> {
+                context.call(new TokenContract.Transfer(refund.asset(), context.sender(), Amount.of(refund.cents())));
+                context.emit(new Refunded(refund.cents()));
+            });
+            voidCall(Reenter.class, (reenter, context) -> context.call(new Crash()));
+            voidCall(Crash.class, (crash, context) -> {
+                throw new IllegalStateException("broken");
+            });
+        }
+    }
 
     @Test
     void anAssetIsCreatedIssuedAndTransferredWithItsDecimals() throws Exception {
         HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0).publicScope("");
         SqlProjection lists = SqlProjection.embedded(directory);
         try (Ledger ledger =
-                Town.node(directory).service(lists).service(gateway).open()) {
+                Town.node(directory, new Till()).service(lists).service(gateway).open()) {
             ledger.ready().join();
             Page page = visitor("en", 1_280, gateway.uri().toString());
             go(page, "key");
@@ -58,6 +86,8 @@ class TokenPageIT extends InBrowser {
             inspect(page, "token-transfer");
             assertThat(ledger.query(new TokenContract.BalanceOf(euro, family)).join())
                     .isEqualTo(Amount.of(1250));
+            payTheTill(page, form);
+            callTheTill(page, euro);
 
             await().atMost(Duration.ofSeconds(60)).until(() -> lists.lag().blocks() == 0);
             Page dutch = visitor("nl", 1_280, gateway.uri().toString());
@@ -68,10 +98,48 @@ class TokenPageIT extends InBrowser {
                 see(dutch, "12,50 EUR");
                 inspect(dutch, "token-" + path.replaceAll("/.{64}$|^contracts/token/", ""));
             }
+            go(page, "accounts/" + new ContractId("till").account());
+            see(page, "None: only the contract acts for this account");
+            assertThat(page.locator("main dd a[href='#/contracts/till']")).hasText("till");
+            assertThat(page.locator("main a[href*='token/assets']")).hasText(Pattern.compile("^11.50\\sEUR \\(issuer"));
+            inspect(page, "token-contract-account");
             page.context().close();
             dutch.context().close();
         }
         assertThat(errors).isEmpty();
+    }
+
+    private void payTheTill(Page page, Locator transfer) throws IOException {
+        field(transfer, "To").fill("contract:til");
+        assertThat(field(transfer, "To"))
+                .hasJSProperty("validationMessage", "This ledger has no contract with this name.");
+        field(transfer, "To").fill("contract:till");
+        see(page, "Transfer 12.50 EUR to contract:till");
+        send(transfer);
+        assertThat(transfer.locator("[role=status]")).containsText("to contract:till");
+        inspect(page, "token-to-contract");
+    }
+
+    private void callTheTill(Page page, Hash euro) throws IOException {
+        go(page, "contracts/till");
+        send(open(page, "Reenter"));
+        see(page, "a contract cannot be called or queried by a contract that it has called");
+        send(open(page, "Crash"));
+        see(page, "The contract, or one that it called, threw an exception.");
+        Locator form = open(page, "Refund");
+        field(form, "Asset").fill(euro.toString());
+        field(form, "Cents").fill("2000");
+        send(form);
+        see(page, "till > token: contract:till has 12.50 EUR");
+        inspect(page, "token-nested-reverts");
+        field(form, "Cents").fill("100");
+        send(form);
+        see(page, "1.00 EUR was transferred from contract:till");
+        form.locator("[role=status] a:text-is('Details')").click();
+        see(page, "Event: Transferred · token");
+        see(page, "Event: Refunded · till");
+        see(page, "asked: Refund");
+        inspect(page, "token-nested-call");
     }
 
     private static void createAndIssue(Page page, AccountId own) {

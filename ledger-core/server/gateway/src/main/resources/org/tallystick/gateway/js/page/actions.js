@@ -3,7 +3,7 @@ import { el, fill, note, quotedNames } from './elements.js';
 import { number } from './formats.js';
 import { acceptRecovery, isLimitedReader, session } from './session.js';
 import { findText, phrase, t } from './texts.js';
-import { detailsLink, revertSentence } from './values.js';
+import { detailsLink, whyNot } from './values.js';
 
 /** @import { LedgerError, Recovery } from '../../tallystick.js' */
 /** @import { Child } from './elements.js' */
@@ -142,7 +142,7 @@ function recoveryQuestion(recovery) {
  * @returns {HTMLElement}
  */
 export function problem(error) {
-  const { reason, status, message, revert, recovery, id } = error;
+  const { reason, status, message, receipt, revert, recovery, id } = error;
   if (reason === 'RECOVERY_NOT_ACCEPTED' && recovery) {
     return recoveryQuestion(recovery);
   }
@@ -154,7 +154,7 @@ export function problem(error) {
   const roleAdvice = t(isLimitedReader() ? 'problem.hidden' : 'problem.noRole');
   const advice = lacksRole ? roleAdvice : (findText(`problem.${reason}`) ?? t('problem.other'));
   const details = !isOrdinary && el('small', { lang: 'en' }, message);
-  const explanation = revert ? revertSentence(revert) : [advice, details];
+  const explanation = receipt || revert ? whyNot(receipt ?? { revert }, message) : [advice, details];
   return note(isOrdinary ? 'warn' : 'bad', explanation, id && el('p', detailsLink(id)));
 }
 

@@ -149,16 +149,22 @@ function durationControl(name) {
 }
 
 /**
+ * An account's id, or `contract:NAME` for a contract of this ledger.
  * @param {string} name
- * @param {string[][]} suggestions each `[id, name]`
  */
-function hashField(name, suggestions) {
-  return textField(name, ID_ATTRIBUTES, { hint: t('form.hexHint'), parse: tidyHex, suggestions });
-}
-
-function knownAccounts() {
+function accountField(name) {
+  /** @param {string} typed */
+  const parse = (typed) => {
+    const text = tidyHex(typed);
+    return [...session.contractAccounts].find(([, contract]) => text === `contract:${contract}`)?.[0] ?? text;
+  };
+  const oninput = (/** @type {Event} */ event) => {
+    const field = /** @type {HTMLInputElement} */ (event.target);
+    field.setCustomValidity(parse(field.value).startsWith('contract:') ? t('form.noSuchContract') : '');
+  };
+  const attributes = { required: true, pattern: `${ID_ATTRIBUTES.pattern}|\\s*contract:.*`, oninput };
   const own = session.key ? [[session.key.account, t('key.title')]] : [];
-  return [...own, ...session.names];
+  return textField(name, attributes, { hint: t('form.accountHint'), parse, suggestions: [...own, ...session.names] });
 }
 
 /**
@@ -438,9 +444,11 @@ export function control(schema, type, name = '') {
     case 'decimal':
       return decimalField(type, name);
     case 'account':
-      return hashField(name, knownAccounts());
-    case 'hash':
-      return hashField(name, type.name === 'asset' ? [...session.assets] : []);
+      return accountField(name);
+    case 'hash': {
+      const suggestions = type.name === 'asset' ? [...session.assets] : [];
+      return textField(name, ID_ATTRIBUTES, { hint: t('form.hexHint'), parse: tidyHex, suggestions });
+    }
     case 'key':
     case 'signature':
       return textField(name, { required: true, pattern: 'ed25519:[0-9a-f:]+' }, { hint: 'ed25519:…', parse: tidyHex });

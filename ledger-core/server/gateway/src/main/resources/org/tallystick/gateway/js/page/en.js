@@ -111,6 +111,8 @@ export const EN = {
   // Errors. Uppercase keys are error reasons
   'problem.NOT_OWN_GOVERNOR':
     'This node reads a jar only for its own governor. Use the block explorer of your own organisation’s node.',
+  'problem.EXCEPTION': 'The contract, or one that it called, threw an exception.',
+  'problem.OUT_OF_RESOURCES': 'The contract, or one that it called, ran out of resources.',
   'problem.other': 'This did not work.',
   'problem.noRole': 'Your account may not read here yet. Give its id to a governor and ask for the role “reader”.',
   'problem.hidden': 'This is hidden: your role does not let you read it. It may or may not exist.',
@@ -232,6 +234,8 @@ export const EN = {
   'form.unit.minute': 'minutes',
   'form.unit.second': 'seconds',
   'form.hexHint': '64 characters: 0–9 and a–f',
+  'form.accountHint': '64 characters: 0–9 and a–f, or contract:NAME',
+  'form.noSuchContract': 'This ledger has no contract with this name.',
   'form.bytesHint': 'Hexadecimal; may stay empty',
   'form.needKey': 'To make a call you need a key: see {link}.',
   'form.personal':
@@ -354,6 +358,7 @@ export const EN = {
   'account.balances': 'Balances',
   'account.keys': 'Keys',
   'account.firstKey': 'Only the key that it began with',
+  'account.noKeys': 'None: only the contract acts for this account',
   'account.threshold': 'Signatures needed',
   'account.governor': 'Governor',
   'account.findIn': 'Find this account in',

@@ -112,6 +112,8 @@ export const NL = {
   // Errors. Uppercase keys are error reasons
   'problem.NOT_OWN_GOVERNOR':
     'Deze node leest een jar alleen voor de eigen bestuurder. Gebruik de pagina van de node van uw eigen organisatie.',
+  'problem.EXCEPTION': 'In het contract, of in een contract dat het aanriep, trad een fout op.',
+  'problem.OUT_OF_RESOURCES': 'Het contract, of een contract dat het aanriep, had te veel rekenwerk nodig.',
   'problem.other': 'Dit is niet gelukt.',
   'problem.noRole': 'Uw account mag hier nog niet lezen. Geef het id aan een bestuurder en vraag om de rol “reader”.',
   'problem.hidden': 'Dit is verborgen: met uw rol mag u het niet lezen. Het kan wel of niet bestaan.',
@@ -240,6 +242,8 @@ export const NL = {
   'form.unit.minute': 'minuten',
   'form.unit.second': 'seconden',
   'form.hexHint': '64 tekens: 0–9 en a–f',
+  'form.accountHint': '64 tekens: 0–9 en a–f, of contract:NAAM',
+  'form.noSuchContract': 'Dit grootboek heeft geen contract met deze naam.',
   'form.bytesHint': 'Hexadecimaal; mag leeg blijven',
   'form.needKey': 'Voor een opdracht hebt u een sleutel nodig: zie {link}.',
   'form.personal':
@@ -362,6 +366,7 @@ export const NL = {
   'account.balances': 'Saldo’s',
   'account.keys': 'Sleutels',
   'account.firstKey': 'Alleen de sleutel waarmee het begon',
+  'account.noKeys': 'Geen: alleen het contract handelt namens dit account',
   'account.threshold': 'Handtekeningen nodig',
   'account.governor': 'Bestuurder',
   'account.findIn': 'Zoek dit account in',

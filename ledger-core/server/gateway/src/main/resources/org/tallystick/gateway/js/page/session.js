@@ -46,10 +46,11 @@ import { findText, t } from './texts.js';
  * @property {string} governorsAccount under which the governors act together
  * @property {string} keeperAccount the sender of calls that are due
  * @property {Map<string, string>} names by the id of an account
+ * @property {Map<string, string>} contractAccounts the name of each contract, by the id of its account
  * @property {Map<string, string>} assets their names by their ids
  */
 
-export const session = /** @type {Session} */ ({ names: new Map(), assets: new Map() });
+export const session = /** @type {Session} */ ({ names: new Map(), contractAccounts: new Map(), assets: new Map() });
 
 /** The gateway URL, including its path prefix. */
 export const GATEWAY = new URL('../..', import.meta.url);
@@ -149,8 +150,9 @@ export async function readStatus(client) {
   if (versionsBefore && versionsBefore !== JSON.stringify(session.versions)) {
     await client.refresh();
   }
-  const applications = [...client.contracts.keys()].filter((contract) => !isBuiltIn(contract));
-  const accounts = await Promise.all(applications.map(contractAccount));
+  const contracts = ['governance', 'batch', ...client.contracts.keys()];
+  const accounts = await Promise.all(contracts.map(contractAccount));
+  session.contractAccounts = new Map(accounts.map((account, place) => [account, contracts[place]]));
 
   session.status.governors.sort((first, second) => first.name.localeCompare(second.name));
   session.names = new Map([
@@ -160,7 +162,11 @@ export async function readStatus(client) {
   for (const { account, name } of session.status.governors) {
     session.names.set(account, name);
   }
-  accounts.forEach((account, place) => session.names.set(account, `contract:${applications[place]}`));
+  for (const [account, contract] of session.contractAccounts) {
+    if (!isBuiltIn(contract)) {
+      session.names.set(account, `contract:${contract}`);
+    }
+  }
 }
 
 /** @param {string} contract */

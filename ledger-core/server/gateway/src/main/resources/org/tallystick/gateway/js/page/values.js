@@ -7,7 +7,7 @@ import { accountLink } from './account-names.js';
 import { badge, commas, el, facts, lines, link, note, short } from './elements.js';
 import { date, decimalNumber, lengthOfTime, month, number, quantity, time } from './formats.js';
 import { contentType, fieldsOf, inRecord, label, quantityField, title, withShownUnit } from './labels.js';
-import { session, shownSchema } from './session.js';
+import { isBuiltIn, session, shownSchema } from './session.js';
 import { fillIn, findText, phrase, t } from './texts.js';
 
 /** @import { ContractRecord, Receipt, ValueType } from '../../tallystick.js' */
@@ -278,6 +278,26 @@ export function revertSentence(revert) {
 }
 
 /**
+ * Renders where and why a call or query has not succeeded.
+ * @param {Pick<Receipt, 'revert' | 'revertedPart' | 'revertPath'>} receipt
+ * @param {string} [detail] from the gateway: the cause of a failure, or the place and explanation of a revert
+ * @returns {Child}
+ */
+export function whyNot({ revert, revertedPart, revertPath }, detail) {
+  const inEnglish = detail && el('bdi', { lang: 'en' }, safeText(detail));
+  if (!revert) {
+    return findText(`problem.${detail}`) ?? inEnglish;
+  }
+  const isBareCode = !revert.value && !revert.encoded; // the library's explanations are not in receipts
+  if (isBareCode && detail) {
+    return inEnglish;
+  }
+  const place = revertedPart !== undefined && [phrase('value.inCall', { number: revertedPart + 1 }), ' '];
+  const path = revertPath && `${revertPath.join(' > ')}: `;
+  return [place, path, isBareCode ? el('code', revert.name) : revertSentence(revert)];
+}
+
+/**
  * @param {string} tone
  * @param {string} status of a transaction
  */
@@ -330,27 +350,29 @@ function storedText({ contract, name, value }) {
 }
 
 /**
- * Summarises a transaction by its labelled events, falling back to its call.
+ * Summarises a transaction by its labelled events. Its call comes first if the application that it called has none.
  * @param {string} status
  * @param {Pick<Receipt, 'sender' | 'call' | 'events' | 'revert' | 'parts' | 'revertedPart' | 'revertPath'>} receipt
+ * @param {string} [detail] as for `whyNot`; a proof has none
  * @returns {Child}
  */
-export function story(status, { sender, call, events, revert, parts, revertedPart, revertPath }) {
+export function story(status, receipt, detail) {
+  const { sender, call, events, parts } = receipt;
+  const asked = () => phrase('value.asked', { sender: accountLink(sender), call: request(call, parts) });
   const labelled = events.filter((event) => label(schemaOf(event), event.name));
   if (labelled.length === 0) {
-    const place = revertedPart !== undefined && [phrase('value.inCall', { number: revertedPart + 1 }), ' '];
-    const reason = revert && [place, revertPath && `${revertPath.join(' > ')}: `, revertSentence(revert)];
-    const failure = status !== 'SUCCEEDED' && [' ', statusBadge('bad', status), ' ', reason];
-    return [phrase('value.asked', { sender: accountLink(sender), call: request(call, parts) }), failure];
+    return [asked(), status !== 'SUCCEEDED' && [' ', statusBadge('bad', status), ' ', whyNot(receipt, detail)]];
   }
-  const sentences = labelled
-    .slice(0, MAX_EVENTS_IN_SUMMARY)
-    .map((event) => [
-      sentence(event, { sender: senderOf(event, { call, events, parts }, sender) }),
-      storedText(event),
-      ' ',
-    ]);
-  return [sentences, labelled.length > MAX_EVENTS_IN_SUMMARY && '…'];
+  const shown = labelled.slice(0, MAX_EVENTS_IN_SUMMARY);
+  const isUntold = (parts?.map((part) => part.call) ?? [call]).some(
+    ({ contract }) => !isBuiltIn(contract) && !shown.some((event) => event.contract === contract),
+  );
+  const sentences = shown.map((event) => [
+    sentence(event, { sender: senderOf(event, receipt, sender) }),
+    storedText(event),
+    ' ',
+  ]);
+  return [isUntold && [asked(), ' ', el('br')], sentences, labelled.length > MAX_EVENTS_IN_SUMMARY && '…'];
 }
 
 /** @param {string} id of a transaction */
@@ -360,12 +382,12 @@ export function detailsLink(id) {
 
 /**
  * A list of final transactions, each with a summary.
- * @param {{id: string, status: string, receipt: Receipt}[]} transactions
+ * @param {{id: string, status: string, detail?: string, receipt: Receipt}[]} transactions
  * @param {number} [hidden] how many more the gateway has withheld from this reader
  */
 export function stories(transactions, hidden) {
-  const items = transactions.map(({ id, status, receipt }) => [
-    story(status, receipt),
+  const items = transactions.map(({ id, status, detail, receipt }) => [
+    story(status, receipt, detail),
     el('small', time(receipt.time), ' · ', detailsLink(id)),
   ]);
   if (!hidden) {

@@ -3,7 +3,7 @@ import { accountName, lookUpNames } from '../account-names.js';
 import { live, problem } from '../actions.js';
 import { columnsOf } from '../columns.js';
 import { card, commas, el, facts, lines, link } from '../elements.js';
-import { inRecord, title } from '../labels.js';
+import { inRecord, provenAssets, title } from '../labels.js';
 import { isGovernor, isLimitedReader, read, session, shownSchema } from '../session.js';
 import { phrase, t } from '../texts.js';
 import { show } from '../values.js';
@@ -16,12 +16,15 @@ import { show } from '../values.js';
 async function identityCard(id) {
   /** @type {{keys?: {keys: string[], threshold: number}, organisation?: string}} */
   const { keys: record, organisation } = await read(`accounts/${id}`);
+  const contract = session.contractAccounts.get(id);
+  const withoutRecord = t(contract ? 'account.noKeys' : 'account.firstKey');
   const identity = facts(
     [t('common.id'), el('code', id)],
+    [t('common.contract'), contract && link(`contracts/${contract}`, contract)],
     [t('account.knownAs'), session.names.has(id) ? null : accountName(id)],
     [t('common.organisation'), organisation || null],
     [t('account.governor'), isGovernor(id) ? t('common.yes') : null],
-    [t('account.keys'), record ? lines(record.keys.map((key) => el('code', key))) : t('account.firstKey')],
+    [t('account.keys'), record ? lines(record.keys.map((key) => el('code', key))) : withoutRecord],
     [t('account.threshold'), record?.threshold],
   );
   return card(null, identity);
@@ -44,11 +47,12 @@ function roleLine({ key, value }) {
 
 /** @param {{key: {asset: string}, value: string}} row */
 function balanceLine({ key, value }) {
-  return [
-    show(null, inRecord({ type: 'amount', unit: '{asset}' }, key), value),
-    ' · ',
-    show(null, { type: 'hash' }, key.asset),
-  ];
+  const amount = show(null, inRecord({ type: 'amount', unit: '{asset}' }, key), value);
+  const symbol = provenAssets.get(key.asset)?.symbol;
+  const issuer = symbol && session.assets.get(key.asset)?.slice(symbol.length); // the amount has the symbol
+  return issuer
+    ? link(`contracts/token/assets?where=key:eq:${key.asset}`, amount, issuer)
+    : [amount, ' · ', show(null, { type: 'hash' }, key.asset)];
 }
 
 /**

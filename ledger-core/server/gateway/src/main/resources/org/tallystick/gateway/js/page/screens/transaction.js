@@ -41,8 +41,8 @@ function feeOf({ fee }) {
   return fee && phrase('transaction.paidBy', { amount: number(fee.amount), symbol, payer: accountLink(fee.payer) });
 }
 
-/** @param {FinalTransaction} transaction */
-function outcomeCard({ id, status, receipt }) {
+/** @param {FinalTransaction & {detail?: string}} transaction */
+function outcomeCard({ id, status, detail, receipt }) {
   const { contract } = receipt.call;
   const outcome = stepEvent('StepFailed', receipt.events) ? 'REVERTED' : status;
   const known = facts(
@@ -55,7 +55,7 @@ function outcomeCard({ id, status, receipt }) {
     [t('common.block'), blockLink(receipt.height)],
     [t('common.id'), el('code', id)],
   );
-  return card(null, el('div.lead', story(status, receipt)), known);
+  return card(null, el('div.lead', story(status, receipt, detail)), known);
 }
 
 /** @param {FinalTransaction} transaction */
@@ -108,10 +108,13 @@ async function withFailedStep(receipt) {
 /** @param {Receipt} receipt */
 function detailsCard({ call, events }) {
   const titleOf = (/** @type {Receipt['call']} */ record) => title(shownSchema(record.contract), record.name);
+  const hasSeveralContracts = events.some(({ contract }) => contract !== events[0].contract);
+  const eventTitle = (/** @type {Receipt['call']} */ event) =>
+    phrase('transaction.event', { name: [titleOf(event), hasSeveralContracts && ` · ${event.contract}`] });
   return card(
     t('common.details'),
     disclosure(phrase('transaction.call', { name: titleOf(call) }), fields(call)),
-    events.map((event) => disclosure(phrase('transaction.event', { name: titleOf(event) }), fields(event))),
+    events.map((event) => disclosure(eventTitle(event), fields(event))),
   );
 }
 
