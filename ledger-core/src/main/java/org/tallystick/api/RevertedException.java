@@ -105,8 +105,8 @@ public final class RevertedException extends LedgerException {
         Outcome.Cause cause = ((Outcome.Failed) receipt.outcome()).cause();
         String explanation = switch (cause) {
             case EXCEPTION ->
-                "it threw an exception, which the node logs in development mode, or else at debug level for"
-                        + " org.tallystick.internal.execution";
+                "it, or one that it called, threw an exception, which the node logs in development mode, or else at"
+                        + " debug level for org.tallystick.internal.execution";
             case OUT_OF_RESOURCES ->
                 "the call used up its resource limit; look for an endless loop, or do less work per call";
             case UNKNOWN_CONTRACT -> "it does not exist on this ledger";

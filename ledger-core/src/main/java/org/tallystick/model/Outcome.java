@@ -106,7 +106,8 @@ public sealed interface Outcome {
     /** Why an execution failed. */
     enum Cause {
         /**
-         * The contract threw an exception. The message is only logged locally, as it may differ between nodes.
+         * The contract, or one that it called, threw an exception. The message is only logged locally, as it may differ
+         * between nodes.
          *
          * <p>Remedy: Fix the contract. A node in development mode logs the exception with its line. On other nodes, set the
          * logger {@code org.tallystick.internal.execution} to the level {@code debug}.

@@ -36,6 +36,9 @@ class ResultOrThrowTest {
         assertThatExceptionOfType(RevertedException.class)
                 .isThrownBy(ended(new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES))::resultOrThrow)
                 .returns("OUT_OF_RESOURCES", RevertedException::code);
+        assertThatExceptionOfType(RevertedException.class)
+                .isThrownBy(ended(new Outcome.Failed(Outcome.Cause.EXCEPTION))::resultOrThrow)
+                .withMessageContaining("it, or one that it called, threw an exception");
         assertThatExceptionOfType(SubmitException.class)
                 .isThrownBy(new SubmitResult.Indeterminate(Hash.ZERO, "closed")::resultOrThrow)
                 .withMessage("the outcome of transaction " + Hash.ZERO + " is unknown: closed");

@@ -205,7 +205,9 @@ final class ContractCommands {
                     ? JsonValueReader.read(type, JsonText.parse(text))
                     : ValueJson.parse(type, text);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(fieldName(path) + ": " + e.getMessage(), e);
+            boolean isMalformedId = type == FieldType.Basic.ACCOUNT && !text.startsWith(CONTRACT_PREFIX);
+            String alternative = isMalformedId ? ", or " + CONTRACT_PREFIX + "NAME" : "";
+            throw new IllegalArgumentException(fieldName(path) + ": " + e.getMessage() + alternative, e);
         }
     }
 

@@ -132,6 +132,7 @@ class SeveralCallsTest {
         String balance = "query token BalanceOf asset=" + TokenContract.assetId(account, "NOK") + " account=";
 
         assertThat(run(issue + "logg", Exit.USAGE)).contains("to: the ledger has no contract logg");
+        assertThat(run(balance + "token", Exit.USAGE)).contains("64 hexadecimal digits, or contract:NAME");
         run(issue + "token", Exit.OK);
 
         assertThat(run(balance + TokenContract.ID.account(), Exit.OK)).contains("3 NOK");
