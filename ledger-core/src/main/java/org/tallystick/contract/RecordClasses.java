@@ -28,6 +28,8 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.tallystick.internal.schema.Binding;
+import org.tallystick.internal.schema.FieldPath;
+import org.tallystick.internal.schema.Units;
 import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.MaxBytes;
@@ -236,6 +238,7 @@ final class RecordClasses implements Binding {
         register(full, type);
         collectLabels(type.getSimpleName(), type);
         RecordType made = new RecordType(full, fields);
+        requireAssetFields(made);
         if (!made.equals(records.getOrDefault(full, made))) {
             throw new IllegalArgumentException(use.path() + " has a " + full
                     + " whose fields differ from another use; declare a separate record for each, without type"
@@ -243,6 +246,26 @@ final class RecordClasses implements Binding {
         }
         records.put(full, made);
         return made;
+    }
+
+    /** Rejects a unit such as {@code {asset}} whose path names no asset. */
+    private static void requireAssetFields(RecordType record) {
+        for (RecordType.Field field : record.fields()) {
+            Optional<String> path = field.unit().flatMap(Units::assetPath);
+            if (path.isPresent() && !namesAsset(record, path.get())) {
+                throw new IllegalArgumentException(record.name() + "." + field.name() + " has @Unit(\"{" + path.get()
+                        + "}\"), but " + record.name() + " has no Hash field " + path.get()
+                        + "; name the field that holds the asset's id");
+            }
+        }
+    }
+
+    /** The records of {@code token}, which any contract can use, also name an asset by its symbol. */
+    private static boolean namesAsset(RecordType record, String path) {
+        return FieldPath.field(record, path)
+                .map(field -> field.type() instanceof FieldType.Maybe maybe ? maybe.of() : field.type())
+                .filter(type -> type == Basic.HASH || path.equals("symbol"))
+                .isPresent();
     }
 
     /** An outermost record reports all its invalid fields at once, one on each line of the message. */

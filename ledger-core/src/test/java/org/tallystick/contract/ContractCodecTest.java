@@ -13,7 +13,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
@@ -171,6 +173,33 @@ class ContractCodecTest {
                 new Shop.Order("a", 1, Size.SMALL, now.plusNanos(1), List.of()),
                 "Order.when has a part of a millisecond: 1970-01-01T00:00:00.001000001Z;"
                         + " use truncatedTo(ChronoUnit.MILLIS)");
+    }
+
+    record Renamed(Hash token, @Unit("{asset}") Amount amount) {}
+
+    record NotAnId(long asset, @Unit("{asset}") Amount amount) {}
+
+    record Terms(Optional<Hash> currency) {}
+
+    record Nested(Terms terms, @Unit("{terms.currency}") Amount amount) {}
+
+    private static RecordContract storing(Class<?> record) {
+        return new RecordContract("till", 1) {
+            {
+                value("price", record);
+            }
+        };
+    }
+
+    @Test
+    void theUnitOfATokenMustNameAFieldWithAnId() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> storing(Renamed.class))
+                .withMessageContaining("Renamed.amount has @Unit(\"{asset}\"), but Renamed has no Hash field asset");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> storing(NotAnId.class))
+                .withMessageContaining("NotAnId has no Hash field asset");
+        assertThat(storing(Nested.class).codec().schema().toJson()).contains("{terms.currency}");
     }
 
     private void assertUnreadable(String hex, String message) {

@@ -95,7 +95,6 @@ class SchemaWordingTest {
         record Offer(
                 Hash currency,
                 @Unit("{currency}") Amount price,
-                @Unit("{asset}") Amount deposit,
                 String symbol,
                 @Unit("{symbol}") Amount reward,
                 TokenContract.Asset described)
@@ -151,7 +150,6 @@ class SchemaWordingTest {
     @Test
     void theUnitOfATokenMustNameTheFieldWithItsId() {
         assertThatThrownBy(() -> SchemaWording.check(new Market()))
-                .hasMessageContaining("the unit of Offer.deposit needs an asset id at asset")
                 .hasMessageContaining("the unit of Offer.reward needs an asset id at symbol")
                 .hasMessageNotContaining("Offer.price")
                 .hasMessageNotContaining("the unit of Asset.");
