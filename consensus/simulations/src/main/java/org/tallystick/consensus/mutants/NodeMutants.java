@@ -110,18 +110,18 @@ final class NodeMutants {
                     "more given than there is",
                     new Edit(
                             CORE + "contract/token/TokenContract.java",
-                            "Amount left = balance.minus(call.amount());",
-                            "Amount left = Amount.of(Math.max(0, balance.units() - call.amount().units()));")),
+                            "throw new ContractRevert(new InsufficientBalance(asset, from, balance, amount));",
+                            "balances.remove(context, holding);")),
             Mutant.of(
                     "a transfer to oneself makes money",
                     new Edit(
                             CORE + "contract/token/TokenContract.java",
-                            "Amount left = balance.minus(call.amount());",
-                            "Amount left = balance.minus(call.amount()); Holding to = new Holding(call.asset(), call.to()); Amount held = balances.get(context, to).orElse(Amount.ZERO);"),
+                            "debit(context, asset, from, amount);",
+                            "Amount held = balances.get(context, new Holding(asset, to)).orElse(Amount.ZERO); debit(context, asset, from, amount);"),
                     new Edit(
                             CORE + "contract/token/TokenContract.java",
-                            "balances.update(context, new Holding(call.asset(), call.to()), Amount.ZERO, call.amount()::plus);",
-                            "balances.put(context, to, held.plus(call.amount()));")),
+                            "balances.update(context, new Holding(asset, to), Amount.ZERO, amount::plus);",
+                            "balances.put(context, new Holding(asset, to), held.plus(amount));")),
             Mutant.of(
                     "effects of a rejected call kept",
                     new Edit(
