@@ -230,6 +230,15 @@ final class DevnetDirectory implements AutoCloseable {
                         .publicKey());
     }
 
+    /** Returns the value of {@link Setting#ADDRESS_BOOK} that names the {@link #ACCOUNTS}. */
+    private String addressBook() throws IOException {
+        List<String> entries = new ArrayList<>();
+        for (String name : ACCOUNTS) {
+            entries.add(name + "=" + account(name));
+        }
+        return String.join(",", entries);
+    }
+
     private String passphrase() throws IOException {
         return Files.readString(path.resolve(Setting.PASSPHRASE_FILE.preset()));
     }
@@ -253,11 +262,12 @@ final class DevnetDirectory implements AutoCloseable {
                 .mapToObj(number ->
                         new NodeId(nodeKey(passphrase, NODE_PREFIX + number).publicKey()))
                 .toList();
+        String addressBook = addressBook();
         writer().engine(engine, engineJars)
                 .genesis(genesis -> spareNodes.forEach(genesis::node))
                 .genesis(genesis -> contracts.forEach(genesis::contract))
                 .write(addresses.keySet().stream()
-                        .map(name -> node(name, addresses))
+                        .map(name -> node(name, addresses, addressBook))
                         .toList());
         for (String node : addresses.keySet()) {
             export(node, KeyFile.open(accountKeyFile(node), NodeSettings.ACCOUNT_KEY, passphrase.toCharArray()));
@@ -293,7 +303,7 @@ final class DevnetDirectory implements AutoCloseable {
     }
 
     /** @param addresses the peer-to-peer addresses of this node and its peers, by name */
-    private Node node(String name, Map<String, String> addresses) {
+    private Node node(String name, Map<String, String> addresses, String addressBook) {
         String peers = addresses.keySet().stream()
                 .filter(peer -> !peer.equals(name))
                 .map(addresses::get)
@@ -307,6 +317,8 @@ final class DevnetDirectory implements AutoCloseable {
                         peers,
                         Setting.GATEWAY_LISTEN,
                         LOOPBACK + ports.reserve(FIRST_GATEWAY_PORT + numberOf(name) - 1),
+                        Setting.ADDRESS_BOOK,
+                        addressBook,
                         Setting.GATEWAY_PUBLIC,
                         "all",
                         Setting.GATEWAY_WORK_MILLIS,
@@ -380,7 +392,7 @@ final class DevnetDirectory implements AutoCloseable {
         }
         String name = NODE_PREFIX + (last + 1);
         addresses.put(name, LOOPBACK + ports.reserve());
-        writer().writeNode(node(name, addresses));
+        writer().writeNode(node(name, addresses, addressBook()));
         return name;
     }
 

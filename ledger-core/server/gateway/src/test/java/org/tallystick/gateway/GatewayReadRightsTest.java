@@ -82,6 +82,18 @@ class GatewayReadRightsTest extends GatewayFixture {
     }
 
     @Test
+    void onlyAReaderOfTheWholeLedgerGetsTheAddressBook() {
+        gateway.addressBook(new AddressBook(Map.of("carer", Town.id(CARER))));
+        openWithRoles();
+
+        signIn(MUNICIPALITY);
+        assertThat(json(get("/v1/status")).get("accountNames").toString())
+                .isEqualTo("[{\"account\":\"" + Town.id(CARER) + "\",\"name\":\"carer\"}]");
+        signIn(FAMILY);
+        assertThat(json(get("/v1/status")).get("accountNames")).isEmpty();
+    }
+
+    @Test
     void anAuxiliaryContractHidesNothingAndIsNotReadableAlone() {
         gateway.auxiliaryContracts(Set.of(AccessContract.ID));
         openWithRoles();

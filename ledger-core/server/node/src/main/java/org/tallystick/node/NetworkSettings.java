@@ -108,6 +108,7 @@ record NetworkSettings(NodeSettings settings) {
         settings.each(Setting.GATEWAY_ADDRESSES, text -> gateway.address(URI.create(text)));
         settings.each(Setting.GATEWAY_ORIGINS, text -> gateway.allowOrigin(URI.create(text)));
         readers().forEach(gateway::reader);
+        gateway.addressBook(settings.addressBook());
         settings.each(Setting.GATEWAY_PUBLIC, text -> gateway.publicScope(text.equals("all") ? "" : text));
         return gateway;
     }

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
@@ -39,6 +40,7 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.Signer;
+import org.tallystick.gateway.AddressBook;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.runtime.SystemRuntime;
@@ -436,6 +438,20 @@ public final class NodeSettings implements AutoCloseable {
                 max -> max.isEmpty() ? Optional.empty() : Optional.of(Amount.of(Long.parseLong(max))));
     }
 
+    /** Returns the local names of accounts; see {@link Setting#ADDRESS_BOOK}. */
+    @Experimental
+    public AddressBook addressBook() {
+        Map<String, AccountId> accounts = new TreeMap<>();
+        each(Setting.ADDRESS_BOOK, entry -> {
+            String[] nameAndId = entry.split("=", 2);
+            if (nameAndId.length < 2 || accounts.containsKey(nameAndId[0])) {
+                throw new IllegalArgumentException("expected each name once as NAME=ACCOUNT, not " + entry);
+            }
+            return accounts.put(nameAndId[0], ValueJson.parse(AccountId.class, nameAndId[1]));
+        });
+        return read(Setting.ADDRESS_BOOK, unused -> new AddressBook(accounts));
+    }
+
     /** The store, not yet opened. */
     public RocksDbStorage storage() {
         return NodeDisk.of(this).storage();
@@ -572,6 +588,7 @@ public final class NodeSettings implements AutoCloseable {
         node.autoRejoin(flag(Setting.AUTO_REJOIN));
         node.signatures(read(Setting.SIGNATURES, NodeSettings::signatureProvider));
         feeLimit(); // fail now on an invalid value, not at the first call
+        addressBook();
         if (flag(Setting.KEEPER)) {
             node.keeper(this::client);
         }

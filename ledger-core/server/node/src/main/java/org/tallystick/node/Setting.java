@@ -92,6 +92,12 @@ public record Setting(String key, String preset, String meaning, Set<Trait> trai
     /** An account id. */
     public static final Setting ACCOUNT_ID =
             builtIn("account-id", "", "The id of the account, if its key has been rotated");
+    /** A list of names with account ids. */
+    public static final Setting ADDRESS_BOOK = builtIn(
+            "address-book",
+            "",
+            "Comma-separated NAME=ACCOUNT entries: local names of accounts for the CLI and the block explorer",
+            Trait.LIST);
     /** A path. */
     public static final Setting PASSPHRASE_FILE = builtIn(
             "passphrase-file",

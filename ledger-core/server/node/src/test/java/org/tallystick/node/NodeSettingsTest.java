@@ -31,6 +31,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.CustodianTasksOf;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.internal.sync.SyncLimits;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.support.AtomicFiles;
 
@@ -228,6 +229,33 @@ class NodeSettingsTest {
     @CsvSource({"GATEWAY_CONNECTIONS, many", "GATEWAY_WORK_MILLIS, -1", "GATEWAY_READERS, alice"})
     void aWrongSettingOfTheGatewayIsNamed(@ConvertWith(ByConstantName.class) Setting setting, String value) {
         assertNames(setting, "", with(Map.of(Setting.GATEWAY_LISTEN, "127.0.0.1:0", setting, value))::gateway);
+    }
+
+    @Test
+    void theAddressBookNamesAccounts() {
+        String entries = "Fryslân=" + "ab".repeat(32) + ", bob=" + "cd".repeat(32);
+
+        assertThat(with(Setting.ADDRESS_BOOK, entries).addressBook().accounts())
+                .containsOnlyKeys("Fryslân", "bob")
+                .containsEntry("bob", AccountId.fromHex("cd".repeat(32)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "bob | expected each name once",
+                "bob=ID,bob=ID | expected each name once",
+                "bob=12 | expected an id",
+                "bob=ID,rob=ID | bob and rob are the same account",
+                "contract:token=ID | an account's name is",
+                "deadbeef=ID | an account's name is",
+                "=ID | an account's name is"
+            })
+    void aWrongAddressBookIsExplained(String entries, String reason) {
+        NodeSettings settings = with(Setting.ADDRESS_BOOK, entries.replace("ID", "ab".repeat(32)));
+
+        assertNames(Setting.ADDRESS_BOOK, reason, settings::addressBook);
     }
 
     @Test

@@ -34,6 +34,7 @@ import org.tallystick.contract.store.Content;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.fuzz.FuzzCase;
 import org.tallystick.fuzz.SampleLedger;
+import org.tallystick.gateway.AddressBook;
 import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.internal.access.AccessScope;
 import org.tallystick.gateway.internal.access.LocalReaders;
@@ -216,6 +217,7 @@ public final class GatewayCases {
                         Set.of(AccessScope.ALL),
                         Optional.empty(),
                         List.of(),
+                        AddressBook.EMPTY,
                         true),
                 new PortResources(limits, files, CacheShares.ofDedicatedPort(), SampleLedger.ANY_SIGNATURE));
         ConnectionServices services = new ConnectionServices(

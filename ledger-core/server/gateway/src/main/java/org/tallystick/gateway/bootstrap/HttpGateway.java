@@ -19,6 +19,7 @@ import org.tallystick.api.Metrics;
 import org.tallystick.api.Projection;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.gateway.AddressBook;
 import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.WebApplication;
 import org.tallystick.gateway.internal.access.AccessScope;
@@ -65,6 +66,7 @@ public final class HttpGateway implements LedgerService {
     private final Set<String> origins = new HashSet<>();
     private final List<RouteProvider> providers = new ArrayList<>();
     private Optional<WebApplication> application = Optional.empty();
+    private AddressBook addressBook = AddressBook.EMPTY;
     private boolean isAnnounced;
     private volatile Optional<StartedGateway> started = Optional.empty();
 
@@ -234,6 +236,12 @@ public final class HttpGateway implements LedgerService {
         return configure(() -> publicScopes.add(parsed));
     }
 
+    /** Sets the names that the block explorer shows for accounts. Only readers of the whole ledger receive them. */
+    @Experimental
+    public HttpGateway addressBook(AddressBook value) {
+        return configure(() -> addressBook = Objects.requireNonNull(value, "value"));
+    }
+
     /** Makes health, including the chain id, public on a shared port, as it always is on a dedicated port. */
     public HttpGateway announce() {
         return configure(() -> isAnnounced = true);
@@ -333,6 +341,7 @@ public final class HttpGateway implements LedgerService {
                 publicScopes,
                 application,
                 providers,
+                addressBook,
                 isAnnounced);
         RunningGateway server = ownPort.isPresent()
                 ? PrivatePort.start(ledger, ownPort.get().settings(), settings)

@@ -75,7 +75,7 @@ final class GatewayServer implements HiddenLedgerFilter.HiddenLedger {
         this.authorizer = new ReaderAuthorizer(
                 ledger, settings.readers(), settings.publicScopes(), runtime, budgets, caches, resources.verifier());
         this.feed = new EventFeed(ledger, runtime, budgets, caches);
-        this.nodeRoutes = new NodeRoutes(ledger, hasApplication);
+        this.nodeRoutes = new NodeRoutes(ledger, hasApplication, settings.addressBook());
         this.contractRoutes = new ContractRoutes(ledger, timeouts.query());
         List<Route> builtIn = builtInRoutes();
         List<RouteGroup> groups = groupsOf(settings.providers(), builtIn);

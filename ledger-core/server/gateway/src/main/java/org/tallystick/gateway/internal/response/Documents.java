@@ -108,6 +108,7 @@ public final class Documents {
      * An overview of the node for operators.
      *
      * @param pending the number of transactions in the mempool
+     * @param accountNames the node's address book; empty unless the reader may read the whole ledger
      * @param projectionLag the number of final blocks that the projection lacks; empty without a projection
      * @param hasApplication whether the gateway serves one under {@code /app/}
      * @param readableContracts the contracts whose data the reader may see; empty for a reader of the whole ledger
@@ -123,6 +124,7 @@ public final class Documents {
             List<ValidatorEntry> validators,
             List<PeerEntry> peers,
             List<AccountName> governors,
+            List<AccountName> accountNames,
             List<QuotaEntry> quotas,
             Optional<Long> projectionLag,
             Finality finality,
@@ -143,7 +145,7 @@ public final class Documents {
     /** A connected peer; it has a name if it is a validator. */
     public record PeerEntry(NodeId node, Optional<String> name, String address) {}
 
-    /** A governor. */
+    /** A governor, or an entry of the address book. */
     public record AccountName(AccountId account, String name) {}
 
     /** The genesis in its canonical encoding and as the text of a genesis file. */

@@ -9,6 +9,7 @@ import org.tallystick.api.Metrics;
 import org.tallystick.api.Projection;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
+import org.tallystick.gateway.AddressBook;
 import org.tallystick.gateway.internal.access.ReaderAuthorizer;
 import org.tallystick.gateway.internal.access.TransactionFilter;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
@@ -36,11 +37,15 @@ public final class NodeRoutes {
 
     private final Ledger ledger;
     private final boolean hasApplication;
+    private final List<AccountName> accountNames;
     private volatile Optional<GatewayResponse> genesisResponse = Optional.empty();
 
-    public NodeRoutes(Ledger ledger, boolean hasApplication) {
+    public NodeRoutes(Ledger ledger, boolean hasApplication, AddressBook addressBook) {
         this.ledger = ledger;
         this.hasApplication = hasApplication;
+        this.accountNames = addressBook.accounts().entrySet().stream()
+                .map(entry -> new AccountName(entry.getValue(), entry.getKey()))
+                .toList();
     }
 
     public List<Route> routes(ReaderAuthorizer authorizer) {
@@ -141,6 +146,7 @@ public final class NodeRoutes {
                 metrics.validators().stream().map(ValidatorEntry::of).toList(),
                 peers(),
                 governors(),
+                readableContracts.isEmpty() ? accountNames : List.of(),
                 metrics.quotas().stream().map(NodeRoutes::quotaEntry).toList(),
                 metrics.projection().map(Projection.Lag::blocks),
                 new Finality(

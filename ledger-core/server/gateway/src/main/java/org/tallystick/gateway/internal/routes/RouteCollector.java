@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
+import org.tallystick.gateway.AddressBook;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.response.Download;
 import org.tallystick.gateway.internal.response.GatewayResponse;
@@ -184,7 +185,8 @@ final class RouteCollector implements RouteRegistry {
 
         @Override
         public void respondHealth(Predicate<Health> isHealthy) {
-            complete(new NodeRoutes(ledger, /* hasApplication= */ false).probe(configured(), isHealthy));
+            complete(new NodeRoutes(ledger, /* hasApplication= */ false, AddressBook.EMPTY)
+                    .probe(configured(), isHealthy));
         }
     }
 
