@@ -5,24 +5,19 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 import org.rocksdb.util.Environment;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.spi.storage.StorageException;
 
 /**
  * Loads RocksDB's native library once per class loader. The library is extracted from a jar to a temporary file of about 17 MB,
- * which RocksDB deletes only on exit, so every killed process would leave one behind. This class extracts it to a dedicated
- * directory and deletes it as soon as it is loaded.
+ * which RocksDB deletes only on exit, so every killed process would leave one behind. This class extracts it to an
+ * {@link ExtractionDirectory} instead.
  */
 final class NativeLibrary {
-    private static final Logger LOG = LoggerFactory.getLogger(NativeLibrary.class);
-
     private NativeLibrary() {}
 
     static void load() {
@@ -30,14 +25,11 @@ final class NativeLibrary {
             return; // it is loaded
         }
         try {
-            Path directory = Files.createTempDirectory("tallystick-rocksdb");
-            try {
+            ExtractionDirectory.use(Path.of(System.getProperty("java.io.tmpdir")), directory -> {
                 if (!loadAsOneOfSeveral(directory)) {
                     NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
                 }
-            } finally {
-                delete(directory);
-            }
+            });
             RocksDB.loadLibrary(); // finds it loaded
         } catch (IOException | LinkageError e) {
             throw new StorageException(
@@ -86,21 +78,5 @@ final class NativeLibrary {
         String shared = Environment.getSharedLibraryFileName("rocksdb");
         return Stream.of(System.getProperty("java.library.path", "").split(File.pathSeparator))
                 .anyMatch(place -> Files.exists(Path.of(place, name)) || Files.exists(Path.of(place, shared)));
-    }
-
-    private static void delete(Path directory) {
-        List<Path> paths = new ArrayList<>();
-        try {
-            try (Stream<Path> files = Files.list(directory)) {
-                files.forEach(paths::add);
-            }
-            paths.add(directory);
-            for (Path path : paths) {
-                Files.deleteIfExists(path);
-            }
-        } catch (IOException e) {
-            // Windows cannot delete a loaded library; RocksDB has scheduled its deletion on exit.
-            LOG.debug("RocksDB's native library stays in {} until the process ends", directory, e);
-        }
     }
 }
