@@ -6,10 +6,14 @@ import java.util.Map;
 import java.util.function.Function;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.codec.TransactionCodec;
 import org.tallystick.internal.merkle.MerkleTree;
+import org.tallystick.model.Block;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.model.SignedTransaction;
 
 /** Canonical encoding of a block's transactions, and the transaction root for its header. */
 public final class BlockCodec {
@@ -27,6 +31,15 @@ public final class BlockCodec {
         CanonicalWriter out = new CanonicalWriter(size).u32(transactions.size());
         transactions.forEach(transaction -> out.bytes32(transaction.bytes()));
         return out.toBytes();
+    }
+
+    /** Returns the size of a block's encoded header and body, in bytes. Its certificate and receipts do not count. */
+    public static int sizeOf(Block block) {
+        int size = HeaderCodec.encode(block.header()).size() + 4;
+        for (SignedTransaction transaction : block.transactions()) {
+            size += 4 + TransactionCodec.encode(transaction).size();
+        }
+        return size;
     }
 
     /**

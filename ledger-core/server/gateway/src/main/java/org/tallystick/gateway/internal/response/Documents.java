@@ -230,6 +230,7 @@ public final class Documents {
      * The receipt of a finalised transaction.
      *
      * @param time the block time; absent in the response to a submission
+     * @param size of the encoded transaction with its signatures, in bytes
      * @param parts for a call of the {@code batch} contract, its calls
      * @param revertedPart the zero-based index of the call that reverted
      * @param revertPath if a contract was calling another when it reverted, the contracts of that chain, outermost first
@@ -239,6 +240,7 @@ public final class Documents {
             long height,
             int index,
             Optional<Instant> time,
+            int size,
             AccountId sender,
             NamedRecord call,
             Optional<Object> result,
@@ -253,15 +255,35 @@ public final class Documents {
     /**
      * Final transactions, the newest first.
      *
-     * @param hidden the number that were skipped because the reader may not see them; empty if none was
+     * @param transactions can be fewer than the limit, or none, although there is a next page
+     * @param hidden the number that were skipped because the reader may not see them, whether they match the filters or not; empty
+     *     if none was
+     * @param next the cursor of the next page; empty on the last
+     * @param firstRetained if the list ends because the node lacks older blocks, the height from which it has all
      */
-    public record TransactionList(List<TransactionDocument> transactions, Optional<Integer> hidden) {}
+    public record TransactionList(
+            List<TransactionDocument> transactions,
+            Optional<Integer> hidden,
+            Optional<String> next,
+            Optional<Long> firstRetained) {}
 
     // Blocks
 
-    /** The header of a final block. The proposer is a validator's name, or its key if it is no longer a validator. */
+    /**
+     * The header of a final block.
+     *
+     * @param proposer a validator's name, or its key if it is no longer a validator
+     * @param size of the encoded header and transactions, in bytes; empty in a stream, and for a reader of only some contracts
+     */
     public record BlockLine(
-            long height, Hash hash, Hash parent, Hash stateRoot, Instant time, String proposer, int transactionCount) {}
+            long height,
+            Hash hash,
+            Hash parent,
+            Hash stateRoot,
+            Instant time,
+            String proposer,
+            int transactionCount,
+            Optional<Integer> size) {}
 
     /** Final blocks, the newest first. */
     public record BlockList(List<BlockLine> blocks) {}

@@ -1,12 +1,8 @@
 package org.tallystick.gateway.internal.routes;
 
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.tallystick.api.FinalBlock;
@@ -16,6 +12,7 @@ import org.tallystick.contract.members.MembersContract;
 import org.tallystick.gateway.internal.access.ReaderAuthorizer;
 import org.tallystick.gateway.internal.access.TransactionFilter;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
+import org.tallystick.gateway.internal.response.ChainPosition;
 import org.tallystick.gateway.internal.response.Documents.AccountDocument;
 import org.tallystick.gateway.internal.response.Documents.BlockDocument;
 import org.tallystick.gateway.internal.response.Documents.BlockList;
@@ -26,47 +23,19 @@ import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Hash;
-import org.tallystick.model.Receipt;
-import org.tallystick.model.Transaction;
 
 /** Blocks, transactions and accounts. A reader gets only the transactions that its {@link TransactionFilter} allows. */
 public final class ChainRoutes {
     private static final long DEFAULT_PAGE_SIZE = 20;
     private static final long MAX_PAGE_SIZE = 100;
-    /** A page of transactions ends early once their calls and events have this size. */
-    private static final int MAX_PAGE_BYTES = 512 << 10;
     /** The maximum number of blocks that one request scans. */
     private static final int MAX_BLOCKS_READ = 100;
-
-    /** The maximum number of hidden transactions that one request skips. */
-    private static final int MAX_HIDDEN = 1_000;
 
     private static final int HASH_DIGITS = 2 * Hash.SIZE;
 
     private final Ledger ledger;
     private final ReaderAuthorizer authorizer;
     private final DocumentMapper documents;
-
-    /** @param hidden the number of transactions that were skipped; empty if none was */
-    private record TransactionPage(List<TransactionDocument> shown, Optional<Integer> hidden) {}
-
-    /** A finalised transaction, by block and index. */
-    private record TransactionInBlock(FinalBlock block, int index) {
-        Transaction body() {
-            return block.block().transactions().get(index).body();
-        }
-
-        Receipt receipt() {
-            return block.receipts().get(index);
-        }
-
-        int bytesOfCallAndEvents() {
-            int ofEvents = receipt().events().stream()
-                    .mapToInt(event -> event.data().size())
-                    .sum();
-            return body().call().size() + ofEvents;
-        }
-    }
 
     public ChainRoutes(Ledger ledger, ReaderAuthorizer authorizer) {
         this.authorizer = authorizer;
@@ -88,9 +57,13 @@ public final class ChainRoutes {
                         .respondJson(BlockDocument.class, this::block),
                 chain("/v1/transactions")
                         .id("listTransactions")
-                        .summary("The newest transactions of the last " + MAX_BLOCKS_READ + " blocks")
-                        .query("limit")
-                        .respondJson(TransactionList.class, this::newestTransactions),
+                        .summary("The final transactions that match all filters, the newest first")
+                        .query("account", "contract", "call", "status", "after", "limit")
+                        .describeParameter("account", "The id of the sender")
+                        .describeParameter("contract", "A contract that is called, also in a batch")
+                        .describeParameter("call", "The name of a call, such as Transfer")
+                        .describeParameter("status", "SUCCEEDED, REPEATED, REVERTED or FAILED")
+                        .respondJson(TransactionList.class, this::transactions),
                 chain("/v1/transactions/{id}")
                         .id("getTransaction")
                         .summary("A transaction and its outcome")
@@ -109,9 +82,10 @@ public final class ChainRoutes {
     private BlockList blocks(AuthorizedRequest request) {
         long before = request.parameters().number("before", 0, Long.MAX_VALUE).orElse(Long.MAX_VALUE);
         long newest = Math.min(ledger.head().height(), before - 1);
+        TransactionFilter filter = authorizer.transactionFilter(request);
         return new BlockList(blocksDownFrom(newest)
                 .limit(pageSize(request))
-                .map(documents::blockLine)
+                .map(block -> documents.blockLine(block, filter.isUnrestricted()))
                 .toList());
     }
 
@@ -121,10 +95,12 @@ public final class ChainRoutes {
                 .number("index", 0, Integer.MAX_VALUE)
                 .orElse(0L)
                 .intValue();
-        Stream<TransactionInBlock> transactions =
-                IntStream.range(first, block.receipts().size()).mapToObj(index -> new TransactionInBlock(block, index));
-        TransactionPage page = page(transactions, request);
-        return new BlockDocument(documents.blockLine(block), page.shown(), page.hidden());
+        TransactionFilter filter = authorizer.transactionFilter(request);
+        TransactionPage page = new TransactionPage(documents, filter, (body, receipt) -> true, pageSize(request));
+        for (int index = first; index < block.receipts().size() && !page.isFull(); index++) {
+            page.offer(block, index);
+        }
+        return new BlockDocument(documents.blockLine(block, filter.isUnrestricted()), page.shown(), page.hidden());
     }
 
     private FinalBlock findBlock(String heightOrHash) {
@@ -134,16 +110,59 @@ public final class ChainRoutes {
         return block.join().orElseThrow(() -> HttpProblem.notFound("block " + heightOrHash));
     }
 
-    private TransactionList newestTransactions(AuthorizedRequest request) {
-        Stream<TransactionInBlock> transactions =
-                blocksDownFrom(ledger.head().height()).flatMap(ChainRoutes::lastToFirst);
-        TransactionPage page = page(transactions, request);
-        return new TransactionList(page.shown(), page.hidden());
+    /** Walks down the chain. A position is the point before which the list continues. */
+    private TransactionList transactions(AuthorizedRequest request) {
+        TransactionCriteria criteria = new TransactionCriteria(request.parameters(), ledger);
+        TransactionFilter filter = authorizer.transactionFilter(request);
+        TransactionPage page = new TransactionPage(documents, filter, criteria::matches, pageSize(request));
+        ChainPosition position = startOfList(request);
+        for (int blocksRead = 0; position.seenHeight() > 0; blocksRead++) { // the genesis has no transactions
+            if (page.isFull() || blocksRead == MAX_BLOCKS_READ) {
+                return new TransactionList(
+                        page.shown(), page.hidden(), Optional.of(position.toString()), Optional.empty());
+            }
+            long height = position.seenHeight();
+            Optional<FinalBlock> block = ledger.chain().block(height).join();
+            if (block.isEmpty()) {
+                long firstRetained = Math.max(height + 1, ledger.chain().firstRetained());
+                return new TransactionList(page.shown(), page.hidden(), Optional.empty(), Optional.of(firstRetained));
+            }
+            position = offerBefore(position, block.get(), page);
+        }
+        return new TransactionList(page.shown(), page.hidden(), Optional.empty(), Optional.empty());
     }
 
-    private static Stream<TransactionInBlock> lastToFirst(FinalBlock block) {
-        return IntStream.iterate(block.receipts().size() - 1, index -> index >= 0, index -> index - 1)
-                .mapToObj(index -> new TransactionInBlock(block, index));
+    private ChainPosition startOfList(AuthorizedRequest request) {
+        Optional<String> after = request.parameters().find("after");
+        if (after.isEmpty()) {
+            return ChainPosition.after(ledger.head());
+        }
+        ChainPosition position = parseCursor(after.get());
+        position.requireOn(ledger);
+        return position;
+    }
+
+    private static ChainPosition parseCursor(String text) {
+        try {
+            ChainPosition position = ChainPosition.parse(text);
+            if (position.seen().isPresent() && position.seenHeight() >= 0) {
+                return position;
+            }
+        } catch (IllegalArgumentException e) {
+            // reported below, like a position that is no cursor
+        }
+        throw HttpProblem.malformed("after must be the value of next from the previous page");
+    }
+
+    /** Offers a block's transactions before a position, from last to first, and returns the position that it has reached. */
+    private static ChainPosition offerBefore(ChainPosition position, FinalBlock block, TransactionPage page) {
+        int count = block.receipts().size();
+        int index = position.height() == block.height() ? Math.min(position.index(), count) : count;
+        while (index > 0 && !page.isFull()) {
+            page.offer(block, --index);
+        }
+        Hash seen = index == 0 ? block.block().header().parent() : block.hash();
+        return new ChainPosition(block.height(), index, Optional.of(seen));
     }
 
     /** Reads blocks lazily. Skips pruned blocks. */
@@ -152,26 +171,6 @@ public final class ChainRoutes {
                 .limit(MAX_BLOCKS_READ)
                 .boxed()
                 .flatMap(height -> ledger.chain().block(height).join().stream());
-    }
-
-    /** Returns the first page of the transactions; it is shorter than the page size if they are large. */
-    private TransactionPage page(Stream<TransactionInBlock> transactions, AuthorizedRequest request) {
-        TransactionFilter filter = authorizer.transactionFilter(request);
-        long pageSize = pageSize(request);
-        List<TransactionDocument> page = new ArrayList<>();
-        Iterator<TransactionInBlock> remaining = transactions.iterator();
-        int bytes = 0;
-        int hidden = 0;
-        while (page.size() < pageSize && bytes < MAX_PAGE_BYTES && hidden < MAX_HIDDEN && remaining.hasNext()) {
-            TransactionInBlock next = remaining.next();
-            if (filter.allows(next.body(), next.receipt())) {
-                bytes += next.bytesOfCallAndEvents();
-                page.add(documentOf(next));
-            } else {
-                hidden++;
-            }
-        }
-        return new TransactionPage(page, Optional.of(hidden).filter(count -> count > 0));
     }
 
     private static long pageSize(AuthorizedRequest request) {
@@ -187,18 +186,13 @@ public final class ChainRoutes {
                     .block(done.receipt().height())
                     .join()
                     .orElseThrow(() -> HttpProblem.notFound("block with " + id));
-            return documentOf(new TransactionInBlock(block, done.receipt().index()));
+            return documents.transaction(block, done.receipt().index());
         } else if (status instanceof TransactionStatus.Dropped dropped) {
             return new TransactionDocument(id, Standing.DROPPED, Optional.of(dropped.reason()), Optional.empty());
         } else if (status instanceof TransactionStatus.Pending) {
             return new TransactionDocument(id, Standing.PENDING, Optional.empty(), Optional.empty());
         }
         throw HttpProblem.notFound("transaction " + id);
-    }
-
-    private TransactionDocument documentOf(TransactionInBlock transaction) {
-        Instant time = transaction.block().timestamp();
-        return documents.transaction(transaction.body(), transaction.receipt(), Optional.of(time));
     }
 
     private AccountDocument account(AuthorizedRequest request) {

@@ -8,6 +8,7 @@ import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerState;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.batch.BatchContract;
@@ -23,6 +24,7 @@ import org.tallystick.gateway.internal.response.Documents.RowDocument;
 import org.tallystick.gateway.internal.response.Documents.Standing;
 import org.tallystick.gateway.internal.response.Documents.TransactionDocument;
 import org.tallystick.gateway.internal.response.HttpProblem;
+import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.BlockHeader;
@@ -33,6 +35,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Receipt;
+import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.Validator;
 import org.tallystick.schema.FieldType;
@@ -52,7 +55,8 @@ final class DocumentMapper {
         this.schemas = new ActiveSchemas(ledger);
     }
 
-    BlockLine blockLine(FinalBlock block) {
+    /** @param withSize only for readers of all transactions, since it would reveal the size of a hidden one */
+    BlockLine blockLine(FinalBlock block, boolean withSize) {
         BlockHeader header = block.block().header();
         return new BlockLine(
                 block.height(),
@@ -61,7 +65,8 @@ final class DocumentMapper {
                 header.stateRoot(),
                 block.timestamp(),
                 proposerOf(block),
-                header.transactionCount());
+                header.transactionCount(),
+                withSize ? Optional.of(BlockCodec.sizeOf(block.block())) : Optional.empty());
     }
 
     /** Returns the name of a current validator, or else the key. The genesis block has no proposer. */
@@ -74,8 +79,14 @@ final class DocumentMapper {
                 .orElse(block.height() == 0 ? "" : key.toString());
     }
 
-    /** A final transaction, with the time of its block if that is known. */
-    TransactionDocument transaction(Transaction body, Receipt receipt, Optional<Instant> time) {
+    TransactionDocument transaction(FinalBlock block, int index) {
+        SignedTransaction signed = block.block().transactions().get(index);
+        int size = TransactionCodec.encode(signed).size();
+        return transaction(signed.body(), size, block.receipts().get(index), Optional.of(block.timestamp()));
+    }
+
+    /** A final transaction, with its encoded size, and the time of its block if that is known. */
+    TransactionDocument transaction(Transaction body, int size, Receipt receipt, Optional<Instant> time) {
         Outcome outcome = receipt.outcome();
         Optional<RecordValue> call = schemas.tryToRead(body.contract().name(), decoder -> decoder.call(body.call()))
                 .filter(read -> !wasMalformed(outcome));
@@ -83,6 +94,7 @@ final class DocumentMapper {
                 receipt.height(),
                 receipt.index(),
                 time,
+                size,
                 body.sender(),
                 namedRecord(body.contract(), "", body.call(), call),
                 resultOf(body.contract(), call, outcome.returnValue().orElse(Bytes.EMPTY)),
@@ -151,7 +163,7 @@ final class DocumentMapper {
                 : Optional.empty();
     }
 
-    private static Standing statusOf(Outcome outcome) {
+    static Standing statusOf(Outcome outcome) {
         if (outcome instanceof Outcome.Reverted) {
             return Standing.REVERTED;
         } else if (outcome instanceof Outcome.Repeated) {

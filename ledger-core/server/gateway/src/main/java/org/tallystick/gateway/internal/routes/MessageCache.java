@@ -149,7 +149,7 @@ final class MessageCache {
 
     private BlockMessages fromBlock(StreamKind kind, FinalBlock block) {
         List<Optional<StreamMessage>> messages = switch (kind) {
-            case BLOCKS -> List.of(Optional.of(StreamMessage.of(documents.blockLine(block))));
+            case BLOCKS -> List.of(Optional.of(StreamMessage.of(documents.blockLine(block, /* withSize= */ false))));
             case RECEIPTS, ENCODED_EVENTS -> receiptsOf(block, kind == StreamKind.RECEIPTS);
             default -> eventsOf(block);
         };

@@ -75,7 +75,7 @@ public final class SubmitRoute {
     private final Map<Hash, Waiter> firstWaitersById = new ConcurrentHashMap<>();
 
     /** @param headHeight the head height when the request arrived; a receipt at or below it indicates a replay */
-    private record Waiter(RequestProgress progress, Transaction body, long headHeight) {}
+    private record Waiter(RequestProgress progress, Transaction body, int size, long headHeight) {}
 
     public SubmitRoute(Ledger ledger, WorkBudgets budgets, ReaderAuthorizer authorizer) {
         this.ledger = ledger;
@@ -228,8 +228,11 @@ public final class SubmitRoute {
         Optional<Long> trustedEpoch =
                 isEncoded ? request.parameters().number(WireCodec.TRUSTED_EPOCH, 0, Long.MAX_VALUE) : Optional.empty();
         RequestProgress progress = request.progress();
-        Waiter waiter =
-                new Waiter(progress, signed.transaction().body(), ledger.head().height());
+        Waiter waiter = new Waiter(
+                progress,
+                signed.transaction().body(),
+                signed.size(),
+                ledger.head().height());
         if (waitersByLeaf.putIfAbsent(leaf, waiter) != null) {
             return CompletableFuture.completedFuture(indeterminate(id, "it is pending"));
         }
@@ -284,7 +287,8 @@ public final class SubmitRoute {
             return indeterminate(id, unknown.reason());
         }
         Receipt receipt = result.receiptOrThrow();
-        return GatewayResponse.json(HttpStatus.OK, documents.transaction(waiter.body(), receipt, Optional.empty()));
+        return GatewayResponse.json(
+                HttpStatus.OK, documents.transaction(waiter.body(), waiter.size(), receipt, Optional.empty()));
     }
 
     private static HttpProblem problemOf(Rejection rejection) {
