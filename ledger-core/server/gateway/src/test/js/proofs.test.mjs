@@ -136,6 +136,15 @@ test('the receipt of a batch names the call that reverted', async () => {
   assert.deepEqual([receipts[0].status, receipts[0].revertedPart], ['REVERTED', 2]);
 });
 
+test('a receipt lists the calls between contracts', async () => {
+  const receipt = vector('receipt.with-calls');
+  const block = newBlock(FIRST_EPOCH, 7, { transactionCount: 1, receiptRoot: merkleTree([receipt], 0).root });
+  const { receipts } = await verify(proofContent(block, { claims: [receiptClaim(receipt, [])] }));
+  assert.deepEqual(receipts[0].calls, [
+    { caller: 'escrow', contract: 'token', name: 'Transfer', depth: 1, firstEvent: 0, eventCount: 1 },
+  ]);
+});
+
 test('a proof that is cut short or goes on is rejected, also with a right checksum', async () => {
   const content = proofContent(FIRST_BLOCK);
   for (const length of content.keys()) {

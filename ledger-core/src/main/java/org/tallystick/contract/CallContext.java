@@ -47,8 +47,8 @@ public interface CallContext extends StateReader {
      * <p>If the callee reverts or fails, so does the caller, even if it catches the exception. Nothing of the transaction remains.
      *
      * @return null for a call without a result
-     * @throws ContractRevert if the callee reverts or is paused, if its call is in progress already, or if the chain would exceed
-     *     {@link #MAX_CALL_DEPTH}
+     * @throws ContractRevert if the callee reverts or is paused, if its call is in progress already, if the chain would exceed
+     *     {@link #MAX_CALL_DEPTH}, or if the transaction would exceed {@link org.tallystick.model.Receipt#MAX_CALLS}
      */
     <R> R call(Call<R> call) throws ContractRevert;
 

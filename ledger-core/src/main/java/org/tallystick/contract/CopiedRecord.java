@@ -68,7 +68,9 @@ final class CopiedRecord {
     @SuppressWarnings("unchecked")
     static <R> R runCall(RecordContract callee, Call<R> call, RecordContract.Dispatcher dispatcher)
             throws ContractRevert {
-        return (R) run(callee, callee.codec().schema().calls(), "call", call, dispatcher::dispatch);
+        String name = typeOf(call.getClass()).name();
+        return (R) run(
+                callee, callee.codec().schema().calls(), "call", call, encoded -> dispatcher.dispatch(name, encoded));
     }
 
     private interface Exchange {

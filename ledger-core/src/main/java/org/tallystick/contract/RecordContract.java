@@ -308,8 +308,8 @@ public abstract class RecordContract implements Contract<Call<?>> {
     @Experimental
     @FunctionalInterface
     public interface Dispatcher {
-        /** Executes the call. */
-        Bytes dispatch(Bytes call) throws ContractRevert;
+        /** Executes a call, whose type has this name. */
+        Bytes dispatch(String name, Bytes call) throws ContractRevert;
     }
 
     /**

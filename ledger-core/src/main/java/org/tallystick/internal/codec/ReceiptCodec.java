@@ -14,6 +14,7 @@ import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
+import org.tallystick.model.NestedCall;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 
@@ -28,9 +29,10 @@ public final class ReceiptCodec {
     /** The approximate size of a transfer's receipt. */
     static final int EXPECTED_BYTES = 272;
 
-    private static final int VERSION = 1;
-    /** The format version that ends with the fee paid. */
-    private static final int WITH_FEE = 2;
+    // The version is 1 plus the flags of the optional parts.
+    private static final int WITH_FEE = 1;
+    private static final int WITH_CALLS = 2;
+    private static final int MAX_VERSION = 1 + WITH_FEE + WITH_CALLS;
 
     private static final int SUCCEEDED = 1;
     private static final int REVERTED = 2;
@@ -49,7 +51,8 @@ public final class ReceiptCodec {
     }
 
     static void write(Receipt receipt, CanonicalWriter out) {
-        out.u8(receipt.fee().isPresent() ? WITH_FEE : VERSION)
+        boolean hasCalls = !receipt.calls().isEmpty();
+        out.u8(1 + (receipt.fee().isPresent() ? WITH_FEE : 0) + (hasCalls ? WITH_CALLS : 0))
                 .hash(receipt.transactionId())
                 .u64(receipt.height())
                 .u32(receipt.index());
@@ -57,6 +60,9 @@ public final class ReceiptCodec {
         out.u64(receipt.resourcesUsed()).u8(receipt.events().size());
         for (ContractEvent event : receipt.events()) {
             out.text(event.contract().name()).text(event.name()).bytes16(event.data());
+        }
+        if (hasCalls) {
+            writeCalls(receipt.calls(), out);
         }
         out.raw(receipt.salt());
         if (receipt.fee().isPresent()) {
@@ -114,9 +120,10 @@ public final class ReceiptCodec {
 
     private static Receipt read(CanonicalReader in) throws MalformedException {
         int version = in.u8("receipt version");
-        if (version != VERSION && version != WITH_FEE) {
-            throw new MalformedException("receipt version " + version + " is not known; 1 and 2 are");
+        if (version == 0 || version > MAX_VERSION) {
+            throw new MalformedException("receipt version " + version + " is not known; 1 to 4 are");
         }
+        int parts = version - 1;
         return in.part(
                 "receipt",
                 reader -> new Receipt(
@@ -126,8 +133,9 @@ public final class ReceiptCodec {
                         readOutcome(reader),
                         reader.u64("resources used"),
                         readEvents(reader),
+                        (parts & WITH_CALLS) != 0 ? readCalls(reader) : List.of(),
                         reader.raw("salt", Receipt.SALT_SIZE),
-                        version == WITH_FEE ? Optional.of(readFee(reader)) : Optional.empty()));
+                        (parts & WITH_FEE) != 0 ? Optional.of(readFee(reader)) : Optional.empty()));
     }
 
     private static Fee.Paid readFee(CanonicalReader in) throws MalformedException {
@@ -173,6 +181,30 @@ public final class ReceiptCodec {
                         new ContractId(reader.text("contract of an event", MAX_NAME)),
                         reader.text("name of an event", MAX_NAME),
                         reader.bytes16("data of an event", ContractEvent.MAX_DATA)));
+    }
+
+    private static void writeCalls(List<NestedCall> calls, CanonicalWriter out) {
+        out.u8(calls.size());
+        for (NestedCall call : calls) {
+            out.text(call.caller().name()).text(call.contract().name()).text(call.name());
+            out.u8(call.depth()).u8(call.firstEvent()).u8(call.eventCount());
+        }
+    }
+
+    private static List<NestedCall> readCalls(CanonicalReader in) throws MalformedException {
+        int count = in.u8("number of calls");
+        if (count == 0) {
+            throw new MalformedException("a receipt without calls has version 1 or 2");
+        }
+        return in.list(
+                count,
+                reader -> new NestedCall(
+                        new ContractId(reader.text("caller", MAX_NAME)),
+                        new ContractId(reader.text("callee", MAX_NAME)),
+                        reader.text("name of a call", NestedCall.MAX_NAME),
+                        reader.u8("depth of a call"),
+                        reader.u8("first event of a call"),
+                        reader.u8("number of events of a call")));
     }
 
     private static int tag(Outcome.Cause cause) {

@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.Hash;
+import org.tallystick.model.NestedCall;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.Receipt;
@@ -81,6 +82,11 @@ public final class BlockUsage {
         }
         for (ContractEvent event : receipt.events()) {
             size += ContractEvent.MAX_NAME + event.data().size();
+        }
+        for (NestedCall call : receipt.calls()) {
+            size += NestedCall.MAX_NAME
+                    + call.caller().name().length()
+                    + call.contract().name().length();
         }
         return size;
     }

@@ -51,6 +51,7 @@ import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.NestedCall;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.Transaction;
@@ -78,7 +79,7 @@ final class ContractCallContext implements SystemContext, BridgeContext {
     private final StateOverlay state;
     private final ResourceMeter meter;
     private final StateKeys.Hasher hasher;
-    private final List<ContractEvent> events;
+    private final CallLog log;
     private AccountId self; // derived on first use
     private HashedKey lastKey; // a contract usually writes the key that it just read
     private Optional<Decision> decision = Optional.empty(); // set in the context that makes the decision's calls
@@ -104,7 +105,7 @@ final class ContractCallContext implements SystemContext, BridgeContext {
         this.contract = transaction.contract();
         this.sender = transaction.sender();
         this.caller = Optional.empty();
-        this.events = new ArrayList<>();
+        this.log = new CallLog();
         this.parent = parent;
         this.contracts = contracts;
         this.timestamp = timestamp;
@@ -114,15 +115,11 @@ final class ContractCallContext implements SystemContext, BridgeContext {
 
     /** Creates the context of a nested governance call, which shares its caller's accounting. */
     private ContractCallContext(ContractCallContext caller, ContractId contract, StateOverlay state) {
-        this(caller, contract, state, GovernanceContract.ACCOUNT, caller.events);
+        this(caller, contract, state, GovernanceContract.ACCOUNT, caller.log);
     }
 
     private ContractCallContext(
-            ContractCallContext caller,
-            ContractId contract,
-            StateOverlay state,
-            AccountId sender,
-            List<ContractEvent> events) {
+            ContractCallContext caller, ContractId contract, StateOverlay state, AccountId sender, CallLog log) {
         this.id = caller.id;
         this.contracts = caller.contracts;
         this.transaction = caller.transaction;
@@ -135,7 +132,7 @@ final class ContractCallContext implements SystemContext, BridgeContext {
         this.meter = caller.meter;
         this.hasher = caller.hasher;
         this.dryRunReader = caller.dryRunReader;
-        this.events = events;
+        this.log = log;
     }
 
     // The contract's own state
@@ -262,18 +259,18 @@ final class ContractCallContext implements SystemContext, BridgeContext {
 
     @Override
     public void emit(String name, Bytes data) {
-        require(events.size() != Receipt.MAX_EVENTS, "a call emits at most 64 events");
+        require(eventCount() != Receipt.MAX_EVENTS, "a call emits at most 64 events");
         meter.event(data.size());
-        events.add(new ContractEvent(contract, name, data));
+        log.add(new ContractEvent(contract, name, data));
     }
 
-    List<ContractEvent> events() {
-        return events;
+    CallLog log() {
+        return log;
     }
 
     @Override
     public int eventCount() {
-        return events.size();
+        return log.events().size();
     }
 
     // Signatures and metered computation
@@ -426,7 +423,8 @@ final class ContractCallContext implements SystemContext, BridgeContext {
         rethrowNestedFailure();
         try {
             RecordContract callee = contracts.of(call.getClass());
-            return callee.invoke(call, encoded -> calleeContext(callee.id()).runAsCallee(encoded));
+            return callee.invoke(
+                    call, (name, encoded) -> calleeContext(callee.id()).runAsCallee(name, encoded));
         } catch (Exception e) { // includes checked exceptions, which not every compiler enforces
             nestedFailure = e;
             throw e;
@@ -434,7 +432,7 @@ final class ContractCallContext implements SystemContext, BridgeContext {
     }
 
     private ContractCallContext calleeContext(ContractId callee) {
-        ContractCallContext inner = new ContractCallContext(this, callee, state, self(), events);
+        ContractCallContext inner = new ContractCallContext(this, callee, state, self(), log);
         inner.path = new ArrayList<>(path.isEmpty() ? List.of(contract) : path);
         inner.path.add(callee);
         // A reader that has named itself as the sender gets the estimate of the real call.
@@ -442,7 +440,7 @@ final class ContractCallContext implements SystemContext, BridgeContext {
         return inner;
     }
 
-    private Bytes runAsCallee(Bytes call) throws ContractRevert {
+    private Bytes runAsCallee(String name, Bytes call) throws ContractRevert {
         try {
             if (!BuiltInContracts.isCallable(contract)) {
                 throw LibraryReverts.of("not-callable");
@@ -450,9 +448,15 @@ final class ContractCallContext implements SystemContext, BridgeContext {
                 throw LibraryReverts.of(REENTRANT_CALL);
             } else if (path.size() > MAX_CALL_DEPTH) {
                 throw LibraryReverts.of("call-too-deep");
+            } else if (meter.countNestedCall() > Receipt.MAX_CALLS) {
+                throw LibraryReverts.of("too-many-calls");
             }
+            CallLog.Mark began = log.mark();
             Bytes result = run(call);
             meter.read(call.size() + result.size()); // unlike a transaction's, both are encoded and decoded here
+            int depth = path.size() - 1;
+            int emitted = eventCount() - began.events();
+            log.add(began, new NestedCall(path.get(depth - 1), contract, name, depth, began.events(), emitted));
             return result;
         } catch (ContractRevert e) {
             throw e.from(contract).through(path);
@@ -525,7 +529,7 @@ final class ContractCallContext implements SystemContext, BridgeContext {
                 "only the contract governance may call other contracts");
         decision = Optional.of(on);
         StateOverlay atomicState = new StateOverlay(state);
-        int eventsBefore = events.size();
+        CallLog.Mark before = log.mark();
         try {
             for (EncodedCall call : calls) {
                 new ContractCallContext(this, new ContractId(call.contract()), atomicState).run(call.call());
@@ -536,7 +540,7 @@ final class ContractCallContext implements SystemContext, BridgeContext {
                 }
             }
         } catch (ContractRevert e) {
-            events.subList(eventsBefore, events.size()).clear();
+            log.truncate(before);
             throw e;
         }
         state.merge(atomicState);
@@ -573,9 +577,9 @@ final class ContractCallContext implements SystemContext, BridgeContext {
         require(
                 stepOf.isPresent() || (isOutermost() && has(Privilege.CALL_FOR_SENDER)),
                 "only a batch or an order step may make calls on behalf of a sender");
-        ContractCallContext inner = new ContractCallContext(this, called, state, from, new ArrayList<>());
+        ContractCallContext inner = new ContractCallContext(this, called, state, from, new CallLog());
         Bytes result = inner.run(call);
-        events.addAll(inner.events);
+        log.addAll(inner.log);
         return result;
     }
 
@@ -584,12 +588,12 @@ final class ContractCallContext implements SystemContext, BridgeContext {
     public List<Bytes> inOrder(ApprovedOrder order, Instant preparedAt, Calls calls) throws ContractRevert {
         require(isOutermost() && has(Privilege.EXECUTE_ORDERS), "only the contract approvals may execute orders");
         StateOverlay atomicState = new StateOverlay(state);
-        ContractCallContext step = new ContractCallContext(this, contract, atomicState, sender, new ArrayList<>());
+        ContractCallContext step = new ContractCallContext(this, contract, atomicState, sender, new CallLog());
         step.stepOf = Optional.of(order);
         step.decision = Optional.of(new Decision(order.id(), preparedAt, List.of()));
         List<Bytes> results = calls.execute(step);
         state.merge(atomicState);
-        events.addAll(step.events);
+        log.addAll(step.log);
         return results;
     }
 
@@ -616,7 +620,7 @@ final class ContractCallContext implements SystemContext, BridgeContext {
     /** Has the bridge contract check an event of another ledger, in a nested call whose sender is this contract. */
     @Override
     public <T extends Event> T accept(Proven<T> proven, String ledger, String emitter) throws ContractRevert {
-        new ContractCallContext(this, BridgeContract.ID, state, self(), events)
+        new ContractCallContext(this, BridgeContract.ID, state, self(), log)
                 .run(ProvenEvents.acceptance(proven, ledger, emitter, chainId()));
         return proven.event();
     }
@@ -628,7 +632,7 @@ final class ContractCallContext implements SystemContext, BridgeContext {
         if (!path.isEmpty()) {
             throw LibraryReverts.of("attachment-in-nested-call");
         }
-        ContractCallContext register = new ContractCallContext(this, AttachmentsContract.ID, state, sender, events);
+        ContractCallContext register = new ContractCallContext(this, AttachmentsContract.ID, state, sender, log);
         register.isAttachmentCall = true;
         register.run(BuiltInContracts.registration(deposit, personal));
     }

@@ -12,7 +12,6 @@ import org.tallystick.internal.execution.ChargingPolicy.Charge;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.model.Bytes;
-import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Parameters;
@@ -118,7 +117,7 @@ public final class Execution {
 
         block.state().put(lane, AccountValidator.encodeSequence(body.sequence() + 1));
         long writtenBytes = succeeded ? merge(callState) : 0;
-        Receipt receipt = newReceipt(transaction, outcome, meter, succeeded ? context.events() : List.of());
+        Receipt receipt = newReceipt(transaction, outcome, meter, succeeded ? context.log() : new CallLog());
         receipts.add(charge.settle(receipt, meter.usedOfBlock(), writtenBytes));
         block.state().recordWritesIn(writes, receipts.size());
         usage.add(receipt, meter, writtenBytes);
@@ -140,10 +139,18 @@ public final class Execution {
         return callState.sizeInBytes();
     }
 
-    private Receipt newReceipt(
-            EncodedTransaction transaction, Outcome outcome, ResourceMeter meter, List<ContractEvent> events) {
+    private Receipt newReceipt(EncodedTransaction transaction, Outcome outcome, ResourceMeter meter, CallLog log) {
         Bytes salt = salts.nextReceipt(transaction);
-        return new Receipt(transaction.id(), block.height(), receipts.size(), outcome, meter.used(), events, salt);
+        return new Receipt(
+                transaction.id(),
+                block.height(),
+                receipts.size(),
+                outcome,
+                meter.used(),
+                log.events(),
+                log.calls(),
+                salt,
+                Optional.empty());
     }
 
     /** Applies the rules for the end of a block, and computes the roots. Call it once, after the last transaction. */

@@ -184,6 +184,7 @@ public final class ExecutionTrace {
                 receipt.outcome(),
                 receipt.resourcesUsed(),
                 receipt.events(),
+                receipt.calls(),
                 receipt.salt(),
                 receipt.fee());
         ReceiptCodec.encode(first).updateDigest(digest);

@@ -35,6 +35,7 @@ public final class ResourceMeter {
     private ExecutionLimiter limiter; // null unless steps are billed
     private long used; // excludes the limiter's steps
     private long usedByGroup;
+    private int nestedCalls;
 
     ResourceMeter(long limit) {
         this.limit = limit;
@@ -67,6 +68,11 @@ public final class ResourceMeter {
 
     void call(int bytes) {
         use(100 + bytes / 32);
+    }
+
+    /** Counts a call between contracts, and returns the number so far. That includes calls whose effects were undone. */
+    int countNestedCall() {
+        return ++nestedCalls;
     }
 
     void read(int bytes) {

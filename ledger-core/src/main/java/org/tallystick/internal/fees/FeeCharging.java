@@ -98,6 +98,7 @@ public final class FeeCharging implements ChargingPolicy {
                     receipt.outcome(),
                     receipt.resourcesUsed(),
                     receipt.events(),
+                    receipt.calls(),
                     receipt.salt(),
                     Optional.of(new Fee.Paid(body.feePayer(), fee)));
         }

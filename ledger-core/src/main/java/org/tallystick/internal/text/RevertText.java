@@ -40,6 +40,7 @@ public final class RevertText {
                     "reentrant-call",
                     "a contract cannot be called or queried by a contract that it has called; pass the data in the call"),
             Map.entry("call-too-deep", "a chain of calls has at most 8 contracts"),
+            Map.entry("too-many-calls", "contracts make at most 255 calls in one transaction"),
             Map.entry("not-callable", "a contract can call only application contracts, token, log and kv"),
             Map.entry(
                     "attachment-in-nested-call",

@@ -48,6 +48,7 @@ record HarnessRun(
             facts.put("the outcome", receipt.outcome());
             facts.put("the resources used", receipt.resourcesUsed());
             facts.put("the events", receipt.events());
+            facts.put("the calls to other contracts", receipt.calls());
         }
         executed.changes()
                 .forEach((key, value) ->

@@ -33,6 +33,8 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
+import org.tallystick.model.NestedCall;
+import org.tallystick.model.Receipt;
 
 /** A shop calls a depot. Each runs in its own class loader, as on a node. */
 class ContractCallsTest {
@@ -53,7 +55,8 @@ class ContractCallsTest {
         CALL_BACK,
         QUERY_BACK,
         QUERY_BACK_AND_CATCH,
-        QUERY_ITSELF
+        QUERY_ITSELF,
+        ISSUE
     }
 
     /** What the shop does if the depot throws. */
@@ -74,6 +77,8 @@ class ContractCallsTest {
 
         public record Keep(Attachment<Note> note) implements Call<Void> {}
 
+        public record Rest() implements Call<Void> {}
+
         public record Count() implements Query<Long> {}
 
         public record Seen(long count, AccountId sender, Optional<AccountId> reader, Optional<String> organisation) {}
@@ -88,6 +93,7 @@ class ContractCallsTest {
             super("depot", 1);
             call(Work.class, this::work);
             voidCall(Keep.class, (keep, context) -> {});
+            voidCall(Rest.class, (rest, context) -> {});
             query(Count.class, (query, state) -> count.get(state).orElse(0L));
         }
 
@@ -105,6 +111,7 @@ class ContractCallsTest {
                 case QUERY_BACK -> context.query(new Shop.Orders());
                 case QUERY_BACK_AND_CATCH -> queryShop(context);
                 case QUERY_ITSELF -> context.query(new Count());
+                case ISSUE -> context.call(new TokenContract.Issue("PTS", context.self(), Amount.of(1)));
                 default -> {}
             }
             return new Seen(
@@ -131,6 +138,8 @@ class ContractCallsTest {
 
         public record Reward() implements Call<Hash> {}
 
+        public record Repeat(int times) implements Call<Void> {}
+
         public record TakeKeys() implements Call<Void> {}
 
         public record Forward(Attachment<Note> note) implements Call<Void> {}
@@ -147,6 +156,11 @@ class ContractCallsTest {
             super("shop", 1);
             call(Order.class, this::order);
             call(Reward.class, Shop::reward);
+            voidCall(Repeat.class, (repeat, context) -> {
+                for (int made = 0; made < repeat.times(); made++) {
+                    context.call(new Depot.Rest());
+                }
+            });
             voidCall(TakeKeys.class, (take, context) -> context.call(new AccountsContract.StopRecovery()));
             voidCall(Forward.class, (forward, context) -> context.call(new Depot.Keep(forward.note())));
             query(Orders.class, (query, state) -> orders.get(state).orElse(0L));
@@ -201,6 +215,53 @@ class ContractCallsTest {
         assertThat(order(Task.COUNT)).isEqualTo(new Depot.Seen(1, shop, Optional.of(shop), Optional.empty()));
         assertThat(harness.events()).containsExactly(new Shop.Ordered(), new Depot.Worked());
         assertThat(order(Task.QUERY_ITSELF).count()).isEqualTo(2);
+    }
+
+    @Test
+    void theReceiptListsTheCallsWithTheirEvents() throws Exception {
+        order(Task.COUNT);
+        assertThat(harness.receipt().calls()).containsExactly(new NestedCall(Shop.ID, Depot.ID, "Work", 1, 1, 1));
+
+        harness.call(alice, CallBatch.of(new Shop.Order(Task.COUNT), new Shop.Order(Task.ISSUE)));
+
+        int issued = harness.events().size() - 4;
+        assertThat(harness.receipt().calls())
+                .containsExactly(
+                        new NestedCall(Shop.ID, Depot.ID, "Work", 1, 1, 1),
+                        new NestedCall(Shop.ID, Depot.ID, "Work", 1, 3, 1 + issued),
+                        new NestedCall(Depot.ID, TokenContract.ID, "Issue", 2, 4, issued));
+    }
+
+    @Test
+    void callsThatWereUndoneAreNotListed() throws Exception {
+        Shop.Order good = new Shop.Order(Task.COUNT);
+        Shop.Order bad = new Shop.Order(Task.REVERT);
+
+        revertOf(() -> harness.call(alice, CallBatch.of(good, bad)));
+        assertThat(harness.receipt().calls()).isEmpty();
+        revertOf(() -> harness.decide(good, bad));
+        assertThat(harness.receipt().calls()).isEmpty();
+        revertOf(() -> harness.orderAll(OFFICE, good, bad));
+        assertThat(harness.receipt().calls()).isEmpty();
+
+        harness.decide(good);
+        assertListsOneCallOfWork();
+        harness.order(OFFICE, good);
+        assertListsOneCallOfWork();
+    }
+
+    private void assertListsOneCallOfWork() {
+        int worked = harness.events().indexOf(new Depot.Worked());
+        assertThat(harness.receipt().calls()).containsExactly(new NestedCall(Shop.ID, Depot.ID, "Work", 1, worked, 1));
+    }
+
+    @Test
+    void theNumberOfCallsIsBoundedForTheWholeTransaction() throws Exception {
+        harness.call(alice, new Shop.Repeat(Receipt.MAX_CALLS));
+        assertThat(harness.receipt().calls()).hasSize(Receipt.MAX_CALLS);
+
+        CallBatch oneMore = CallBatch.of(new Shop.Repeat(Receipt.MAX_CALLS), new Shop.Repeat(1));
+        assertThat(revertOf(() -> harness.call(alice, oneMore)).code()).isEqualTo("too-many-calls");
     }
 
     @Test

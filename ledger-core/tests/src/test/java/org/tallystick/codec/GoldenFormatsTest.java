@@ -39,6 +39,7 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Genesis.GenesisAccount;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.NestedCall;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Parameters;
@@ -183,6 +184,12 @@ class GoldenFormatsTest {
         actual.put(
                 "receipt.reverted-in-callee",
                 ReceiptCodec.encode(new Receipt(id, 7, 0, inCallee, 80, List.of(), salt)));
+        List<NestedCall> calls = List.of(new NestedCall(path.get(0), TokenContract.ID, "Transfer", 1, 0, 1));
+        Receipt first = all.get(0);
+        actual.put(
+                "receipt.with-calls",
+                ReceiptCodec.encode(
+                        new Receipt(id, 7, 0, first.outcome(), 120, first.events(), calls, salt, Optional.empty())));
         actual.put("receipts", EncodedReceipts.of(all).bytes());
         actual.put("receipts.root", ReceiptCodec.receiptRoot(all).toBytes());
     }

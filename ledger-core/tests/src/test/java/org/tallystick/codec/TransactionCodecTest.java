@@ -20,6 +20,8 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Economy.FeeTerms;
 import org.tallystick.model.Fee;
+import org.tallystick.model.NestedCall;
+import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
@@ -131,9 +133,23 @@ class TransactionCodecTest {
     @Test
     void aReceiptWithAFeeHasOneForm() throws MalformedException {
         Optional<Fee.Paid> fee = Optional.of(new Fee.Paid(make.account(), Amount.of(7)));
-        Receipt receipt =
-                new Receipt(make.hash(), 1, 2, make.outcome(), 3, List.of(), make.bytes(Receipt.SALT_SIZE), fee);
+        Receipt receipt = new Receipt(
+                make.hash(), 1, 2, make.outcome(), 3, List.of(), List.of(), make.bytes(Receipt.SALT_SIZE), fee);
         new CanonicalForm<>(ReceiptCodec::encode, ReceiptCodec::decode).check(receipt, make.random());
+    }
+
+    @Test
+    void aReceiptWithCallsHasOneForm() throws MalformedException {
+        List<NestedCall> calls = List.of(
+                new NestedCall(make.contract(), make.contract(), "Order", 1, 0, 1),
+                new NestedCall(make.contract(), make.contract(), "Transfer", 2, 1, 0));
+        Outcome success = new Outcome.Succeeded(Bytes.EMPTY);
+        Bytes salt = make.bytes(Receipt.SALT_SIZE);
+        for (Optional<Fee.Paid> fee :
+                List.of(Optional.<Fee.Paid>empty(), Optional.of(new Fee.Paid(make.account(), Amount.of(7))))) {
+            Receipt receipt = new Receipt(make.hash(), 1, 2, success, 3, List.of(make.event()), calls, salt, fee);
+            new CanonicalForm<>(ReceiptCodec::encode, ReceiptCodec::decode).check(receipt, make.random());
+        }
     }
 
     @Test

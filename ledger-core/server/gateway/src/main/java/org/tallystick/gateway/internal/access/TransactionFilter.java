@@ -13,13 +13,14 @@ import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
+import org.tallystick.model.NestedCall;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.Transaction;
 
 /**
  * Decides which final transactions the reader of one request may see. A proof covers a whole transaction, so a transaction is
- * shown whole or not at all: the reader needs the scopes of each contract that it calls, that emits an event or that reverts,
+ * shown whole or not at all: the reader needs the scopes of each contract that it or a contract calls, that emits an event or that reverts,
  * also if the revert only fails an order's step or postpones a proposal. Auxiliary contracts count only if there is no other.
  * Reads on the calling thread; not thread-safe.
  */
@@ -67,6 +68,10 @@ public final class TransactionFilter {
         BatchContract.partsOf(body).forEach(part -> contracts.add(part.contract()));
         ApprovalsContract.partsOf(body).forEach(part -> contracts.add(part.contract()));
         receipt.events().forEach(event -> contracts.add(event.contract().name()));
+        for (NestedCall call : receipt.calls()) {
+            contracts.add(call.caller().name());
+            contracts.add(call.contract().name());
+        }
         try {
             revertOf(body, receipt.outcome()).ifPresent(reverted -> {
                 contracts.add(reverted.contract().name());

@@ -21,6 +21,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
+import org.tallystick.model.NestedCall;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.proof.Disclosure;
@@ -232,6 +233,7 @@ public final class Documents {
      * @param time the block time; absent in the response to a submission
      * @param size of the encoded transaction with its signatures, in bytes
      * @param parts for a call of the {@code batch} contract, its calls
+     * @param calls the calls that contracts made to other contracts, in the order in which they began; absent if there are none
      * @param revertedPart the zero-based index of the call that reverted
      * @param revertPath if a contract was calling another when it reverted, the contracts of that chain, outermost first
      * @param repeatOf the earlier transaction with the same idempotency key, whose result this one has returned
@@ -247,6 +249,7 @@ public final class Documents {
             Optional<NamedRecord> revert,
             List<NamedRecord> events,
             Optional<List<PartDocument>> parts,
+            Optional<List<NestedCall>> calls,
             Optional<Integer> revertedPart,
             Optional<List<ContractId>> revertPath,
             Optional<Hash> repeatOf,

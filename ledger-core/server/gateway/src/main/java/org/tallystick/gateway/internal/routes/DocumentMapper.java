@@ -101,6 +101,7 @@ final class DocumentMapper {
                 outcome instanceof Outcome.Reverted reverted ? Optional.of(revert(reverted)) : Optional.empty(),
                 receipt.events().stream().map(this::event).toList(),
                 Optional.of(partsOf(body, outcome)).filter(parts -> !parts.isEmpty()),
+                Optional.of(receipt.calls()).filter(calls -> !calls.isEmpty()),
                 revertedPartOf(outcome),
                 revertPathOf(outcome),
                 outcome instanceof Outcome.Repeated repeated

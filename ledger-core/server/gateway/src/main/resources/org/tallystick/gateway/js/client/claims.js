@@ -71,6 +71,9 @@ const MAX_PATH_LENGTH = 64;
 const KEY_BITS = 8 * HASH_SIZE;
 const SALT_SIZE = 16;
 
+/** The flag, in the version of a receipt, of the calls between contracts. */
+const WITH_CALLS = 2;
+
 /** The number of the table `segments` in the contract `log`. */
 const SEGMENTS = 2;
 
@@ -324,8 +327,20 @@ function readOutcome(input, maxKind = OutcomeKind.PATH) {
 }
 
 /** @param {ByteReader} input */
+function readNestedCall(input) {
+  return {
+    caller: input.text(),
+    contract: input.text(),
+    name: input.text(),
+    depth: input.uint(U8),
+    firstEvent: input.uint(U8),
+    eventCount: input.uint(U8),
+  };
+}
+
+/** @param {ByteReader} input */
 function readReceipt(input) {
-  const hasFee = readParts(input, WITH_FEE) > 0;
+  const parts = readParts(input, WITH_FEE + WITH_CALLS);
   return {
     id: input.hash(),
     height: input.uint(U64),
@@ -333,8 +348,9 @@ function readReceipt(input) {
     ...readOutcome(input),
     resources: input.bigUint(U64),
     events: input.list(U8, () => readRecord(input)),
+    ...((parts & WITH_CALLS) > 0 && { calls: input.list(U8, () => readNestedCall(input)) }),
     salt: toHex(input.raw(SALT_SIZE)),
-    ...(hasFee && { fee: { payer: input.hash(), amount: String(input.bigUint(U64)) } }),
+    ...((parts & WITH_FEE) > 0 && { fee: { payer: input.hash(), amount: String(input.bigUint(U64)) } }),
   };
 }
 

@@ -594,6 +594,7 @@ export class Client {
       parts: await decodeParts(call, sources, events),
       revertedPart: receipt.revertedPart,
       revertPath: receipt.revertPath,
+      ...(receipt.calls && { calls: receipt.calls }),
       ...(receipt.fee && { fee: receipt.fee }),
     };
   }

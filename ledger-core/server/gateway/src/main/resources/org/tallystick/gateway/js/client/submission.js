@@ -22,6 +22,7 @@ import { signTransaction } from './signing.js';
  * @property {any} [result] the return value of a successful call
  * @property {ContractRecord} [revert] the reason of a call that reverted
  * @property {{call: ContractRecord, result?: any}[]} [parts] the calls of a batch, each with its result
+ * @property {import('./claims.js').ClaimedReceipt['calls']} [calls] those that contracts made to other contracts
  * @property {number} [revertedPart] the index of the call that reverted, from 0
  * @property {string[]} [revertPath] the contracts that were calling one another when it reverted, outermost first
  * @property {string} [repeatOf] the earlier transaction with the same idempotency key, whose result this one returns

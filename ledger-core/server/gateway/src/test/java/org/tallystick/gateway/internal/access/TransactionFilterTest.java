@@ -19,12 +19,14 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
+import org.tallystick.model.NestedCall;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.Transaction;
 
-/** Reverts that a successful transaction reports. */
+/** Contracts that a successful transaction reaches without an event of theirs. */
 class TransactionFilterTest {
     private static final AccountId SENDER = new AccountId(Hash.ZERO);
 
@@ -62,6 +64,21 @@ class TransactionFilterTest {
             assertThat(readerOf("escrow", "items", "access").allows(body, receipt))
                     .isTrue();
         }
+    }
+
+    @Test
+    void aCallBetweenContractsNeedsBoth() {
+        ContractCodec codec = new GovernanceContract().codec();
+        Transaction body = body(codec, new GovernanceContract.Approve(SENDER, Hash.ZERO));
+        Receipt plain = receipt(new Outcome.Succeeded(Bytes.EMPTY));
+        NestedCall call = new NestedCall(new ContractId("escrow"), new ContractId("items"), "Hold", 1, 0, 0);
+        Receipt receipt = new Receipt(
+                Hash.ZERO, 1, 0, plain.outcome(), 0, List.of(), List.of(call), plain.salt(), Optional.empty());
+
+        assertThat(readerOf("governance", "escrow").allows(body, receipt)).isFalse();
+        assertThat(readerOf("governance", "items").allows(body, receipt)).isFalse();
+        assertThat(readerOf("governance", "escrow", "items").allows(body, receipt))
+                .isTrue();
     }
 
     @Test
