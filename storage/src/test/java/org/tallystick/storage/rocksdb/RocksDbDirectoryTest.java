@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.FileSystems;
@@ -129,9 +130,9 @@ class RocksDbDirectoryTest {
     void a_read_only_file_system_is_named() throws IOException {
         Optional<Path> mount = Optional.empty();
         for (FileStore disk : FileSystems.getDefault().getFileStores()) {
-            Path root = Path.of(disk.toString().replaceFirst(" \\(.*", ""));
-            if (disk.isReadOnly() && Files.isDirectory(root)) {
-                mount = Optional.of(root);
+            File root = new File(disk.toString().replaceFirst(" \\(.*", "")); // on Windows this text is no valid Path
+            if (disk.isReadOnly() && root.isDirectory()) {
+                mount = Optional.of(root.toPath());
             }
         }
         // Only an administrator can mount one, so the test uses what the machine has.

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,11 @@ class SegmentedJournalTest {
     @BeforeEach
     void open() {
         journal = SegmentedJournal.open(directory, CHAIN, SMALL, () -> {});
+    }
+
+    @AfterEach
+    void close() {
+        journal.close(); // Windows does not delete a directory with an open file
     }
 
     private void reopen() {

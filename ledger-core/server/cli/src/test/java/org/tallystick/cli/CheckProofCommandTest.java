@@ -213,8 +213,9 @@ class CheckProofCommandTest {
     void theNameOfAProofBringsNoOptions() throws IOException {
         Path options = Files.writeString(directory.resolve("options"), "--version");
         String genesis = directory.resolve("genesis.json").toString();
+        String withoutDrive = options.toString().replaceFirst("^[A-Za-z]:", ""); // Windows allows no other colon
 
-        assertThat(checkProof(new PrintWriter(new StringWriter()), "@" + options, "--genesis", genesis))
+        assertThat(checkProof(new PrintWriter(new StringWriter()), "@" + withoutDrive, "--genesis", genesis))
                 .isEqualTo(3);
     }
 

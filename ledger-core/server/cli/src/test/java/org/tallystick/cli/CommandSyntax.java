@@ -49,7 +49,7 @@ final class CommandSyntax {
     private final CommandLine parser = new TallystickCli(
                     CallerFiles.in(Path.of("")), Map.of(), Writer.nullWriter(), Writer.nullWriter(), Optional.empty())
             .parser()
-            .registerConverter(Path.class, Path::of)
+            .registerConverter(Path.class, name -> Path.of("file")) // a wildcard is no valid path on Windows
             .registerConverter(Hash.class, text -> isPlaceholder(text) ? Hash.ZERO : Hash.fromHex(text));
     private final Map<String, ContractSchema> schemas = new HashMap<>();
 

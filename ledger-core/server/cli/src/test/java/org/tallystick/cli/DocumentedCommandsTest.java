@@ -2,6 +2,7 @@ package org.tallystick.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -154,7 +155,8 @@ class DocumentedCommandsTest {
 
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                if (wanted.matcher(file.toString()).matches()) {
+                if (wanted.matcher(file.toString().replace(File.separatorChar, '/'))
+                        .matches()) {
                     files.add(file);
                 }
                 return FileVisitResult.CONTINUE;
