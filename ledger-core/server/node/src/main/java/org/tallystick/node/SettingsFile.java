@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.tallystick.support.AtomicFiles;
 import org.tallystick.support.Experimental;
@@ -28,6 +29,10 @@ public record SettingsFile(Map<Setting, String> own, Map<String, String> ofAppli
 
     private static final String APPLICATION_KEYS = "application.";
     private static final String APPLICATION_VARIABLES = "TALLYSTICK_APPLICATION_";
+    private static final Pattern UNESCAPED_WINDOWS_PATH =
+            Pattern.compile("(?m)^\\h*[\\w.-]+\\h*[=:]\\h*([A-Za-z]:|\\.\\.?)\\\\[^\\\\\\r\\n]");
+    private static final String BACKSLASH_ADVICE =
+            " has a single backslash, which starts an escape sequence; write a path with / or with doubled backslashes";
 
     /** Copies the maps. */
     public SettingsFile {
@@ -77,18 +82,28 @@ public record SettingsFile(Map<Setting, String> own, Map<String, String> ofAppli
         Properties properties = new Properties();
         try {
             String withoutByteOrderMark = Files.readString(file).replaceFirst("^\\uFEFF", "");
+            requireEscapedPaths(file, withoutByteOrderMark);
             properties.load(new StringReader(withoutByteOrderMark));
         } catch (NoSuchFileException e) {
             // The file is optional, but a dangling link indicates that one is expected.
             if (Files.isSymbolicLink(file)) {
                 throw new SettingException(file + " is a link to a file that does not exist");
             }
+        } catch (IllegalArgumentException e) { // a malformed Unicode escape
+            throw new SettingException(file + BACKSLASH_ADVICE);
         } catch (CharacterCodingException e) {
             throw new SettingException(file + " is not valid UTF-8; convert it, as with iconv");
         }
         SortedMap<String, String> values = new TreeMap<>();
         properties.stringPropertyNames().forEach(key -> values.put(key, properties.getProperty(key)));
         return values;
+    }
+
+    /** {@link Properties} would silently drop the backslashes of a Windows path, and so name another file. */
+    private static void requireEscapedPaths(Path file, String text) {
+        if (UNESCAPED_WINDOWS_PATH.matcher(text).find()) {
+            throw new SettingException(file + BACKSLASH_ADVICE);
+        }
     }
 
     /** Atomically replaces the file in a directory, writing one line per value. */
