@@ -2,11 +2,14 @@ package org.tallystick.cli;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import org.tallystick.model.ContractCode;
 
 /**
@@ -30,13 +33,27 @@ record CallerFiles(Path workingDirectory, Map<String, String> identities, List<C
         return new CallerFiles(workingDirectory, identities, packaged);
     }
 
-    /** Records the identity of the file that an argument would refer to. */
+    /**
+     * Records the identity of the file that an argument would refer to. The argument may be any text, so this looks at no other
+     * drive: Windows would log on to the host of {@code \\host\share}.
+     */
     void recordIdentity(String word) {
-        identities.computeIfAbsent(word, name -> identify(workingDirectory.resolve(name)));
+        pathOf(word)
+                .filter(file -> Objects.equals(file.getRoot(), workingDirectory.getRoot()))
+                .ifPresent(file -> identities.computeIfAbsent(word, name -> identify(file)));
+    }
+
+    /** Returns empty if no file can have the name. Windows forbids quotes and colons, for example. */
+    private Optional<Path> pathOf(String name) {
+        try {
+            return Optional.of(workingDirectory.resolve(name));
+        } catch (InvalidPathException e) {
+            return Optional.empty();
+        }
     }
 
     /**
-     * Resolves a file name. Throws if it is empty or {@code -}, or resolves to a different file here than in the caller's
+     * Resolves a file name. Throws if it is invalid, empty or {@code -}, or resolves to a different file here than in the caller's
      * process.
      */
     Path resolve(String name) {
@@ -46,9 +63,9 @@ record CallerFiles(Path workingDirectory, Map<String, String> identities, List<C
             throw Exit.USAGE.because(
                     "- (standard input or output) is not supported here; nothing was done. Name a file");
         }
-        recordIdentity(name);
-        Path file = workingDirectory.resolve(name);
-        if (!identities.get(name).equals(identify(file))) {
+        Path file = pathOf(name)
+                .orElseThrow(() -> Exit.USAGE.because(name + " is not a valid name for a file on this system"));
+        if (!identities.computeIfAbsent(name, unused -> identify(file)).equals(identify(file))) {
             throw Exit.USAGE.because(
                     name + " resolves to a different file in the node's process, as pipes and private directories do;"
                             + " nothing was done. Name a regular file that both processes can access");

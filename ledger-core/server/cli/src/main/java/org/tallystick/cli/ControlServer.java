@@ -16,7 +16,7 @@ import org.tallystick.support.ThrottledLogger;
 
 /**
  * Serves the CLI's commands inside an application that embeds a node, through the {@link ControlSocket} in the node's directory.
- * If the socket cannot be opened, as on Windows, the application runs without it and a warning is logged. Thread-safe.
+ * If the socket cannot be opened, the application runs without it and a warning is logged. Thread-safe.
  */
 public final class ControlServer implements LedgerService {
     private static final ThrottledLogger LOG = ThrottledLogger.of(ControlServer.class);

@@ -7,7 +7,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.Writer;
-import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -93,7 +92,7 @@ final class ControlSocket {
         FileModes.set(Files.createDirectories(file.getParent()), "rwx------");
         Files.deleteIfExists(file);
         try (ShortSocketAddress address = ShortSocketAddress.of(address(settings))) {
-            return ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address.get());
+            return UnixSockets.listen(address.get());
         }
     }
 
@@ -260,9 +259,9 @@ final class ControlSocket {
 
     private static SocketChannel awaitGreetingAt(UnixDomainSocketAddress address, Duration timeout)
             throws IOException, InterruptedException {
-        SocketChannel node = SocketChannel.open(StandardProtocolFamily.UNIX);
+        SocketChannel node = UnixSockets.open();
         FutureTask<Boolean> greeting =
-                new FutureTask<>(() -> node.connect(address) && node.read(ByteBuffer.allocate(1)) > 0);
+                new FutureTask<>(() -> UnixSockets.connect(node, address) && node.read(ByteBuffer.allocate(1)) > 0);
         Thread thread = new Thread(greeting, "tallystick-connect");
         thread.setDaemon(true);
         boolean isGreeted = false;
@@ -335,7 +334,7 @@ final class ControlSocket {
         args.stream()
                 .flatMap(word -> Stream.of(
                         word, word.substring(word.indexOf('=') + 1), word.substring(word.lastIndexOf('=') + 1)))
-                .filter(word -> word.length() <= MAX_FILE_NAME && word.indexOf(0) < 0)
+                .filter(word -> word.length() <= MAX_FILE_NAME)
                 .forEach(files::recordIdentity);
         List<List<String>> identities = files.identities().entrySet().stream()
                 .map(file -> List.of(file.getKey(), file.getValue()))

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -56,6 +57,15 @@ class CallerFilesTest {
         } finally {
             writer.destroy();
         }
+    }
+
+    @Test
+    void anArgumentNeedNotBeAValidFileName() {
+        CallerFiles files = CallerFiles.in(directory);
+
+        List.of("{\"user\": 7}", "12:30", "why?", "ends with a space ", "a\0b").forEach(files::recordIdentity);
+
+        assertThat(outputOf(files, "store", "backup", "a\0b")).contains("is not a valid name for a file");
     }
 
     @Test

@@ -1,0 +1,25 @@
+package org.tallystick.cli;
+
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+
+/** Opens Unix domain sockets. The tests under Wine, which has none, replace this class; see {@code .ci/platform/windows}. */
+final class UnixSockets {
+    private UnixSockets() {}
+
+    static ServerSocketChannel listen(UnixDomainSocketAddress address) throws IOException {
+        return ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address);
+    }
+
+    /** Returns a channel that is not connected yet. */
+    static SocketChannel open() throws IOException {
+        return SocketChannel.open(StandardProtocolFamily.UNIX);
+    }
+
+    static boolean connect(SocketChannel channel, UnixDomainSocketAddress address) throws IOException {
+        return channel.connect(address);
+    }
+}
