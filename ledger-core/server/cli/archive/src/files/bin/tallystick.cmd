@@ -55,6 +55,8 @@ if "%TALLYSTICK_TENANTS%"=="true" set "collector="
 type "%directory%\tallystick.properties" 2>nul | findstr /r /c:"^tenants.*[=: ]true" >nul && set "collector="
 
 :start
+rem Java reads its arguments in the system's code page, but variables as Unicode.
+set TALLYSTICK_ARGUMENTS=%*
 "%java%" %tuning% %collector% -XX:+DisplayVMOutputToStderr -Xlog:disable -Xlog:all=warning:stderr ^
     --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow ^
     %JAVA_OPTS% -XX:-ExitOnOutOfMemoryError -cp "%jars%" org.tallystick.cli.TallystickCli %*

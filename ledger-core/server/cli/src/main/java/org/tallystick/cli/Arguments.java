@@ -17,7 +17,8 @@ final class Arguments {
      * @param what describes the text in the error message; the text itself is omitted because a variable may contain a password
      */
     static void requireIntact(String what, String text) {
-        requireIntact(what, text, System.getProperty("sun.jnu.encoding", "UTF-8"));
+        boolean isUnicode = Shell.LOCAL == Shell.WINDOWS; // see WindowsText
+        requireIntact(what, text, isUnicode ? "UTF-8" : System.getProperty("sun.jnu.encoding", "UTF-8"));
     }
 
     static void requireIntact(String what, String text, String encoding) {

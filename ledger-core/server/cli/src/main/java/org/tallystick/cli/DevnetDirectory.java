@@ -133,7 +133,7 @@ final class DevnetDirectory implements AutoCloseable {
     }
 
     private static String resumeAdvice(Path devnet) {
-        return "the devnet is not running; resume it with tallystick devnet -d " + DevnetJvm.quote(devnet.toString());
+        return "the devnet is not running; resume it with tallystick devnet -d " + Shell.LOCAL.quote(devnet.toString());
     }
 
     /** Returns the devnet that a node's directory belongs to. Throws if that devnet has no such directory. */
@@ -164,7 +164,7 @@ final class DevnetDirectory implements AutoCloseable {
 
     /** Returns a subcommand of {@code devnet} as it is typed in the devnet's directory. */
     static String command(String subcommand, List<String> nodes) {
-        return "./" + LAUNCHER + " devnet " + subcommand + " " + String.join(" ", nodes);
+        return Shell.LOCAL.localScript(LAUNCHER) + " devnet " + subcommand + " " + String.join(" ", nodes);
     }
 
     /** Returns default settings that locate a directory's control socket. They hold no resources. */
@@ -397,8 +397,14 @@ final class DevnetDirectory implements AutoCloseable {
     }
 
     private void writeLauncher() throws IOException {
-        writeText(path.resolve(LAUNCHER), DevnetJvm.launcherScript(path));
-        FileModes.set(path.resolve(LAUNCHER), "rwx------");
+        if (Shell.LOCAL == Shell.WINDOWS) {
+            writeText(path.resolve(LAUNCHER + ".cmd"), DevnetJvm.batchFile());
+            AtomicFileWriter.write(path.resolve(DevnetJvm.ARGUMENT_FILE), DevnetJvm.argumentFile());
+            writeText(path.resolve(DevnetInstructions.QUERY_FILE), DevnetInstructions.QUERY);
+        } else {
+            writeText(path.resolve(LAUNCHER), DevnetJvm.launcherScript(path));
+            FileModes.set(path.resolve(LAUNCHER), "rwx------");
+        }
     }
 
     private static void writeText(Path file, String text) throws IOException {

@@ -26,7 +26,13 @@ final class DevnetInstructions {
     /** The file that the printed commands create. */
     static final String PROOF_FILE = "hello.proof";
 
-    private static final String CLI = "./" + DevnetDirectory.LAUNCHER;
+    /** The body of the printed HTTP request. */
+    static final String QUERY = "{\"store\":\"demo\",\"key\":\"greeting\"}";
+
+    /** Holds {@link #QUERY} on Windows, whose shells have no common way to pass quotes. */
+    static final String QUERY_FILE = "query.json";
+
+    private static final String CLI = Shell.LOCAL.localScript(DevnetDirectory.LAUNCHER);
 
     private final Summary summary;
     private final boolean hasProxy;
@@ -62,7 +68,7 @@ final class DevnetInstructions {
     }
 
     private String changeDirectory() {
-        return "cd " + DevnetJvm.quote(summary.directory().toString());
+        return Shell.LOCAL.changeTo(summary.directory());
     }
 
     /** The finality of proof of work is probabilistic, and cannot be proven. */
@@ -88,12 +94,19 @@ final class DevnetInstructions {
                             + engineJarOptions(),
                     "text=hello"));
         }
-        explorer()
-                .ifPresent(address -> steps.add(new Step(
-                        "curl " + (hasProxy ? "--noproxy '*' " : "") + address + "/v1/contracts/kv/queries/Get \\\n"
-                                + "    -H 'Content-Type: application/json' -d '{\"store\":\"demo\",\"key\":\"greeting\"}'",
-                        "\"hello\"")));
+        explorer().ifPresent(address -> steps.add(new Step(curl(address), "\"hello\"")));
         return steps;
+    }
+
+    /** In Windows PowerShell, {@code curl} without its extension is another command. */
+    private String curl(String address) {
+        Shell shell = Shell.LOCAL;
+        String target =
+                (hasProxy ? "--noproxy " + shell.quote("*") + " " : "") + address + "/v1/contracts/kv/queries/Get";
+        String header = "-H " + shell.quote("Content-Type: application/json");
+        return shell == Shell.WINDOWS
+                ? "curl.exe " + target + " " + header + " -d " + shell.quote("@" + QUERY_FILE)
+                : "curl " + target + " \\\n    " + header + " -d " + shell.quote(QUERY);
     }
 
     private List<Step> nodeSteps() {
@@ -169,11 +182,12 @@ final class DevnetInstructions {
         return steps().size();
     }
 
-    /** Runs a command through {@code sh}, and returns its standard output if it has worked. */
+    /** Runs a command through the shell, and returns its standard output if it has worked. */
     String run(Step step) throws IOException, InterruptedException {
         Path out = summary.directory().resolve("check.out");
         Path err = summary.directory().resolve("check.err");
-        Process shell = new ProcessBuilder("sh", "-ec", changeDirectory() + "\n" + step.command())
+        Process shell = Shell.LOCAL
+                .processFor(summary.directory(), step.command())
                 .redirectOutput(out.toFile())
                 .redirectError(err.toFile())
                 .start();

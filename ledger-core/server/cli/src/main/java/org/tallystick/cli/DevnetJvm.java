@@ -2,6 +2,7 @@ package org.tallystick.cli;
 
 import java.io.File;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,31 +19,34 @@ import org.tallystick.node.cluster.ChildJvm;
  * code, which has no effect on another node.
  */
 final class DevnetJvm {
+    /** The JVM's arguments for the {@link #batchFile}, next to it. */
+    static final String ARGUMENT_FILE = "tallystick.args";
+
     private static final String VARIABLE_PREFIX = "TALLYSTICK_";
 
     /** Agents, which may listen on a port, and the options of the module path. */
     private static final Pattern NOT_INHERITED = Pattern.compile(
             "(-agent|-javaagent|-Xrun|-Dcom\\.sun\\.management|--add-|--module|--patch|-Djdk\\.module).*");
 
-    private static final Pattern PLAIN_WORD = Pattern.compile("[A-Za-z0-9_/.,:=+@%-]+");
-
     private DevnetJvm() {}
 
     /** Returns the command that runs the node in a directory. The node prints one line of JSON when it listens. */
     static ChildJvm.Command node(Path directory, Optional<String> lossCodes) {
+        List<String> arguments = List.of("run", RunCommand.SUPERVISED, "--json", "-d", directory.toString());
         ChildJvm.Command command = ChildJvm.command(TallystickCli.class)
                 .jvmOptions("-Xms64m", "-Xmx512m", "-Xmn32m")
                 .jvmOptions(inheritedOptions())
                 .withoutEnvironment(VARIABLE_PREFIX)
-                .arguments("run", RunCommand.SUPERVISED, "--json", "-d", directory);
+                .arguments(arguments.toArray());
+        if (Shell.LOCAL == Shell.WINDOWS) {
+            command.environment(WindowsText.ARGUMENTS_VARIABLE, join(Shell.WINDOWS, arguments));
+        }
         lossCodes.ifPresent(codes -> command.environment(Setting.DECLARE_LOSS.variable(), codes));
         return command;
     }
 
     /** Returns a shell script that runs the CLI, whatever the path and the environment of its caller. */
     static String launcherScript(Path devnet) {
-        List<String> words = new ArrayList<>(inheritedOptions());
-        words.addAll(List.of("-cp", absoluteClassPath(), TallystickCli.class.getName()));
         return String.join(
                 "\n",
                 "#!/bin/sh",
@@ -51,18 +55,63 @@ final class DevnetJvm {
                 "  [ \"$name\" = " + Setting.DECLARE_LOSS.variable() + " ] || unset \"$name\"",
                 "done",
                 "unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS",
-                "export LC_ALL=C.UTF-8 " + DevnetDirectory.VARIABLE + "=" + quote(devnet.toString()),
+                "export LC_ALL=C.UTF-8 " + DevnetDirectory.VARIABLE + "=" + Shell.POSIX.quote(devnet.toString()),
                 "umask 077",
-                "exec "
-                        + quote(Path.of(System.getProperty("java.home"), "bin", "java")
-                                .toString()) + " "
-                        + words.stream().map(DevnetJvm::quote).collect(Collectors.joining(" ")) + " \"$@\"\n");
+                "exec " + Shell.POSIX.quote(java()) + " " + join(Shell.POSIX, javaArguments()) + " \"$@\"\n");
+    }
+
+    /**
+     * Returns the Windows form of {@link #launcherScript}. It is ASCII, since {@code cmd} reads it in the code page of each
+     * caller's console. So the paths are in the {@link #argumentFile}, and a Java with another name is found as usual.
+     */
+    static String batchFile() {
+        boolean isAscii = StandardCharsets.US_ASCII.newEncoder().canEncode(java());
+        return String.join(
+                "\r\n",
+                "@echo off",
+                "rem The CLI that runs this devnet. Written at each start.",
+                "setlocal DisableDelayedExpansion",
+                "set \"NoDefaultCurrentDirectoryInExePath=1\"",
+                "for /f \"delims==\" %%n in ('set " + VARIABLE_PREFIX + " 2^>nul') do if /i not \"%%n\"==\""
+                        + Setting.DECLARE_LOSS.variable() + "\" set \"%%n=\"",
+                "for %%n in (JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS) do set \"%%n=\"",
+                "set \"" + DevnetDirectory.VARIABLE + "=%~dp0.\"",
+                "set " + WindowsText.ARGUMENTS_VARIABLE + "=%*",
+                isAscii
+                        ? "set \"java=" + java().replace("%", "%%") + ".exe\""
+                        : "set \"java=java.exe\"\r\nif defined JAVA_HOME set \"java=%JAVA_HOME:\"=%\\bin\\java.exe\"",
+                "\"%java%\" \"@%~dp0" + ARGUMENT_FILE + "\" %*",
+                "exit /b %ERRORLEVEL%\r\n");
+    }
+
+    /** Returns the content of {@link #ARGUMENT_FILE}. */
+    static byte[] argumentFile() {
+        return javaArguments().stream()
+                .map(DevnetJvm::argumentFileLine)
+                .collect(Collectors.joining())
+                .getBytes(WindowsText.systemCodePage());
+    }
+
+    static String argumentFileLine(String word) {
+        return '"' + word.replace("\\", "\\\\").replace("\"", "\\\"") + "\"\n";
+    }
+
+    private static String java() {
+        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    }
+
+    private static List<String> javaArguments() {
+        List<String> words = new ArrayList<>(inheritedOptions());
+        words.addAll(List.of("-cp", absoluteClassPath(), TallystickCli.class.getName()));
+        return words;
     }
 
     private static List<String> inheritedOptions() {
-        List<String> options = new ArrayList<>(List.of(
-                "-Dio.netty.jfr.enabled=false", // loading JDK Flight Recorder takes a tenth of the startup time
-                "-Djava.library.path=" + System.getProperty("java.library.path")));
+        List<String> options = new ArrayList<>();
+        options.add("-Dio.netty.jfr.enabled=false"); // loading JDK Flight Recorder takes a tenth of the startup time
+        if (Shell.LOCAL == Shell.POSIX) { // on Windows it is the PATH, which is inherited and may contain quotes
+            options.add("-Djava.library.path=" + System.getProperty("java.library.path"));
+        }
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(NOT_INHERITED.asMatchPredicate().negate())
                 .forEach(options::add);
@@ -73,12 +122,11 @@ final class DevnetJvm {
         return Stream.of("java.class.path", "jdk.module.path")
                 .flatMap(property -> Stream.of(System.getProperty(property, "").split(File.pathSeparator)))
                 .filter(entry -> !entry.isEmpty())
-                .map(entry -> Path.of(entry).toAbsolutePath().toString())
+                .map(entry -> new File(entry).getAbsolutePath()) // on Windows, a Path cannot hold a wildcard
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    /** Returns a text as one word for a POSIX shell. */
-    static String quote(String word) {
-        return PLAIN_WORD.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+    private static String join(Shell shell, List<String> words) {
+        return words.stream().map(shell::quote).collect(Collectors.joining(" "));
     }
 }

@@ -100,14 +100,13 @@ final class DevnetNodes implements AutoCloseable {
         }
     }
 
-    /** Stops a node as SIGTERM does, and blocks until it has exited. Returns false if it was not running. */
+    /** Stops a node gracefully by closing its input, and blocks until it has exited. Returns false if it was not running. */
     boolean stop(String name) {
         NodeProcess process = processes.remove(name);
         if (process == null) {
             return false;
         }
         boolean wasAlive = process.jvm().isAlive();
-        process.jvm().process().toHandle().destroy();
         process.jvm().stop(STOP_TIMEOUT);
         return wasAlive;
     }
@@ -202,7 +201,7 @@ final class DevnetNodes implements AutoCloseable {
             all = List.copyOf(processes.values());
             processes.clear();
         }
-        all.forEach(process -> process.jvm().process().toHandle().destroy());
+        all.forEach(process -> process.jvm().requestStop());
         all.forEach(process -> process.jvm().stop(STOP_TIMEOUT));
     }
 }

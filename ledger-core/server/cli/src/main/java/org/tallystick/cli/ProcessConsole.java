@@ -3,9 +3,11 @@ package org.tallystick.cli;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.Writer;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +45,7 @@ final class ProcessConsole {
 
     /** Takes over {@code System.out}, {@code System.err} and SLF4J. */
     ProcessConsole() {
-        System.setErr(new PrintStream(err, true, StandardCharsets.UTF_8));
+        System.setErr(new PrintStream(err, true, charsetOf("stderr")));
         System.setOut(System.err); // keep library and contract output out of the result
         log = ConsoleLog.install();
         try {
@@ -54,11 +56,17 @@ final class ProcessConsole {
     }
 
     Writer out() {
-        return new OutputStreamWriter(out, StandardCharsets.UTF_8);
+        return new OutputStreamWriter(out, charsetOf("stdout"));
     }
 
     Writer err() {
-        return new OutputStreamWriter(err, StandardCharsets.UTF_8);
+        return new OutputStreamWriter(err, charsetOf("stderr"));
+    }
+
+    private static Charset charsetOf(String stream) {
+        return Shell.LOCAL == Shell.WINDOWS
+                ? WindowsText.outputCharset(stream, System.getProperties())
+                : StandardCharsets.UTF_8;
     }
 
     /** {@link System#console()} is only the fallback: it ignores standard error, and is absent whenever the input is a pipe. */
@@ -79,6 +87,21 @@ final class ProcessConsole {
         Signals.ignoreHangUps();
         Signals.onStop(stop);
         GcThrashingDetector.watch(this::haltForFullHeap);
+    }
+
+    /** Discards standard input on a thread of its own, and runs an action at its end. */
+    void onEndOfInput(Runnable action) {
+        Runnable reader = () -> {
+            try {
+                System.in.transferTo(OutputStream.nullOutputStream());
+            } catch (IOException expected) {
+                // A broken pipe has ended too.
+            }
+            action.run();
+        };
+        Thread thread = new Thread(reader, "tallystick-input");
+        thread.setDaemon(true);
+        thread.start();
     }
 
     /** An orderly shutdown needs memory, and a node loses nothing if its process ends abruptly. */

@@ -42,8 +42,10 @@ import picocli.CommandLine.Option;
 /** Opens the node and serves CLI commands until a signal or a fatal error stops it. */
 @Command(name = "run", description = "Run the node until it gets SIGTERM or Ctrl-C.")
 final class RunCommand implements Local {
-    /** The option with which a devnet starts its own nodes. */
+    /** The option with which a devnet starts its own nodes. They stop at the end of their input, since Windows has no SIGTERM. */
     static final String SUPERVISED = "--supervised";
+
+    private static final String STOPPED = "The node has stopped.";
 
     @Option(names = SUPERVISED, hidden = true)
     private boolean isSupervised;
@@ -64,7 +66,7 @@ final class RunCommand implements Local {
         }
         Logger log = LoggerFactory.getLogger(RunCommand.class);
         CompletableFuture<Reply> end = new CompletableFuture<>();
-        program.serveUntil(() -> end.complete(Reply.ok("The node has stopped.")));
+        program.serveUntil(() -> end.complete(Reply.ok(STOPPED)));
         NodeSettings settings = program.startLog();
         log.info("{}", BuildInfo.current().describe());
         if (trainingSeconds > 0) {
@@ -96,7 +98,7 @@ final class RunCommand implements Local {
                 .with("name", node);
     }
 
-    private static Reply runNode(
+    private Reply runNode(
             TallystickCli program,
             NodeSettings settings,
             CompletableFuture<Reply> end,
@@ -109,7 +111,7 @@ final class RunCommand implements Local {
         log.info("Starting the node in {}.", settings.path(Setting.DIRECTORY));
         try (Ledger ledger = open(settings, progress, healthListener(end));
                 ServerSocketChannel control = ControlSocket.listen(settings)) {
-            end.whenComplete((reply, failure) -> close(control, log));
+            closeAtEnd(control, program, end, log);
             RunningNode node = new RunningNode(ledger, settings);
             program.printReply(startedReply(ledger));
             ControlSocket.serve(control, node);
@@ -123,7 +125,7 @@ final class RunCommand implements Local {
         return BackgroundTask.builder(RetryPolicy.of(Backoff.fixed(retryDelay), task), Scheduler.of(timer), timer);
     }
 
-    private static Reply runHost(TallystickCli program, NodeSettings settings, CompletableFuture<Reply> end, Logger log)
+    private Reply runHost(TallystickCli program, NodeSettings settings, CompletableFuture<Reply> end, Logger log)
             throws IOException, InterruptedException {
         log.info("Starting the host in {}.", settings.path(Setting.DIRECTORY));
         NodeHost.Builder builder =
@@ -133,7 +135,7 @@ final class RunCommand implements Local {
         }
         try (NodeHost host = builder.open();
                 ServerSocketChannel control = ControlSocket.listen(settings)) {
-            end.whenComplete((reply, failure) -> close(control, log));
+            closeAtEnd(control, program, end, log);
             program.printReply(Reply.ok("The host listens on " + host.listenAddress() + ". Tenants: "
                             + host.tenants().size() + ".")
                     .with("listen", host.listenAddress())
@@ -183,6 +185,15 @@ final class RunCommand implements Local {
         return Reply.ok(text)
                 .with("listen", ledger.operations().listenAddress())
                 .with("page", page.orElse(null));
+    }
+
+    /** The input is read only once the node is open: on Windows, a pending read can block the loading of a native library. */
+    private void closeAtEnd(
+            ServerSocketChannel control, TallystickCli program, CompletableFuture<Reply> end, Logger log) {
+        end.whenComplete((reply, failure) -> close(control, log));
+        if (isSupervised) {
+            program.onEndOfInput(() -> end.complete(Reply.ok(STOPPED)));
+        }
     }
 
     private static void close(ServerSocketChannel control, Logger log) {

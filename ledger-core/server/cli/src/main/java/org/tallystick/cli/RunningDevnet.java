@@ -70,7 +70,7 @@ final class RunningDevnet implements CommandTarget, AutoCloseable {
 
     private Exit.CommandFailure notANode() {
         return Exit.USAGE.because("this is the directory of a devnet; name one of its nodes, as in -d "
-                + DevnetJvm.quote(directory.path().resolve("node1").toString()));
+                + Shell.LOCAL.quote(directory.path().resolve("node1").toString()));
     }
 
     DevnetNodes nodes() {

@@ -190,7 +190,10 @@ public final class TallystickCli {
                 console.err(),
                 Optional.empty());
         program.console = Optional.of(console);
-        int code = program.execute(args);
+        int code = program.execute(
+                Shell.LOCAL == Shell.WINDOWS
+                        ? WindowsText.arguments(args, System.getenv(), WindowsText.systemCodePage())
+                        : args);
         console.drain();
         System.exit(code);
     }
@@ -209,6 +212,11 @@ public final class TallystickCli {
     /** Turns this process into a node process: output no longer blocks, and only a stop signal terminates it. */
     void serveUntil(Runnable stop) {
         console.ifPresent(own -> own.serveUntil(stop));
+    }
+
+    /** Runs an action when standard input ends, if this is the CLI's own process. */
+    void onEndOfInput(Runnable action) {
+        console.ifPresent(own -> own.onEndOfInput(action));
     }
 
     /** Reads the settings of a node or host that is about to run, and starts its log. */

@@ -48,7 +48,9 @@ final class TestnetFiles {
         this.directory = directory;
         this.layout = layout;
         variables.put("name", layout.name());
-        variables.put("directory", quoted(directory.toString()));
+        variables.put("directory", Shell.LOCAL.quote(directory.toString()));
+        variables.put("changeDirectory", Shell.LOCAL.changeTo(directory));
+        variables.put("runCommands", eachNode("\n", node -> "  tallystick -d " + node.name() + " run"));
         variables.put("repository", imageParts.group("repository"));
         variables.put("tag", Objects.requireNonNullElse(imageParts.group("tag"), "latest"));
         variables.put("nodes", eachNode(" ", TestnetNode::name));
@@ -60,11 +62,6 @@ final class TestnetFiles {
 
     private static String row(String label, String value) {
         return String.format(Locale.ROOT, "  %-11s %s", label, value);
-    }
-
-    /** Quotes a word for a shell where that is necessary. */
-    private static String quoted(String word) {
-        return word.matches("[\\w./+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     /** Writes the files. The nodes' directories must exist. */
@@ -82,7 +79,8 @@ final class TestnetFiles {
 
     /** Returns how to start and use the network. */
     String instructions() throws IOException {
-        String platform = layout.platform().name().toLowerCase(Locale.ROOT);
+        boolean lacksShell = layout.platform() == TestnetLayout.Platform.PROCESSES && Shell.LOCAL == Shell.WINDOWS;
+        String platform = lacksShell ? "windows" : layout.platform().name().toLowerCase(Locale.ROOT);
         return render("instructions/" + (layout.hosts().isEmpty() ? platform : "hosts") + ".txt", Map.of());
     }
 

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -24,6 +25,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.node.SettingsFile;
+import org.tallystick.node.cluster.ChildJvm;
 
 /** The parts of {@code devnet} that need no running node. */
 @Tag("slow")
@@ -109,7 +111,7 @@ class DevnetCommandTest extends Terminal {
         DevnetReadiness early = new DevnetReadiness(Map.of("node1", two, "node2", three, "node4", three));
 
         assertThat(new DevnetReadiness(Map.of("node1", two, "node2", two, "node5", two)).missingQuorum())
-                .hasValueSatisfying(text -> assertThat(text).endsWith("./tallystick devnet start node3 node4"));
+                .hasValueSatisfying(text -> assertThat(text).endsWith("tallystick devnet start node3 node4"));
         assertThat(early.missingQuorum()).isEmpty();
         assertThat(early.pendingNode()).contains("node1 is not ready yet. STALLED");
         assertThat(new DevnetReadiness(Map.of("node1", three, "node2", three, "node4", three)).pendingNode())
@@ -156,6 +158,7 @@ class DevnetCommandTest extends Terminal {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no sh")
     void theCheckFailsOnAnExitCodeAndOnOtherOutput() throws Exception {
         DevnetInstructions instructions =
                 instructionsIn(Files.createDirectory(directory.resolve("it's $HOME")), Map.of());
@@ -169,6 +172,7 @@ class DevnetCommandTest extends Terminal {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "its shells have no common way to continue a line")
     void theInstructionsFitEightyColumnsAndBypassAProxy() {
         Path net = Path.of("/tmp/devnet-4f21c9");
 
@@ -228,6 +232,19 @@ class DevnetCommandTest extends Terminal {
         createNetwork();
 
         assertThat(setting("node2", "development")).isEqualTo("true");
+    }
+
+    @Test
+    void aSupervisedNodeStopsGracefullyAtTheEndOfItsInput() throws Exception {
+        createNetwork();
+        try (ChildJvm node = DevnetJvm.node(directory.resolve("net/node1"), Optional.empty())
+                .errorsTo(directory.resolve("node.log"))
+                .start()) {
+            node.requestStop();
+
+            assertThat(node.process().waitFor(2, TimeUnit.MINUTES)).isTrue();
+            assertThat(node.process().exitValue()).as(node.lastError()).isZero();
+        }
     }
 
     private void createNetwork() throws IOException {

@@ -100,7 +100,7 @@ public final class ChildJvm implements AutoCloseable {
     public boolean stop(Duration limit) {
         boolean ended = false;
         try {
-            closeInput();
+            requestStop();
             ended = process.waitFor(limit.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -109,8 +109,12 @@ public final class ChildJvm implements AutoCloseable {
         return ended;
     }
 
-    /** Returns whether the input was closed. Closing fails if the child exited with input still unwritten. */
-    boolean closeInput() {
+    /**
+     * Closes the child's standard input to request a graceful exit, and returns at once.
+     *
+     * @return whether the input was closed; false if the child has exited with input still unwritten
+     */
+    public boolean requestStop() {
         try {
             process.getOutputStream().close();
             return true;

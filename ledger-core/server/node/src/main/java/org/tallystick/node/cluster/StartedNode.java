@@ -61,7 +61,7 @@ sealed interface StartedNode {
 
         @Override
         public void requestStop() {
-            child.closeInput();
+            child.requestStop();
         }
 
         @Override
