@@ -5,11 +5,9 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -18,7 +16,6 @@ import org.tallystick.crypto.KeyFileException.Kind;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.support.AtomicFiles;
-import org.tallystick.support.ThrottledLogger;
 
 /**
  * Stores named private keys in a passphrase-encrypted PKCS #12 file with owner-only permissions. A file is written once,
@@ -29,8 +26,8 @@ import org.tallystick.support.ThrottledLogger;
  * passphrase, which the caller should overwrite. A passphrase that the node or the CLI has generated cannot be guessed, so a
  * file is written for it without key stretching.
  *
- * <p>A world-readable or world-writable file is rejected. A group-accessible file, as Kubernetes creates for {@code fsGroup},
- * is read with a logged warning. Without POSIX permissions, protection depends on the directory.
+ * <p>A world-readable or world-writable file is rejected. A group-accessible file is read, with a logged warning if the user of this
+ * process could restrict it; a Kubernetes secret with {@code fsGroup} gives none. On a file system without modes, protection depends on the directory.
  */
 public final class KeyFile {
     /** Maximum number of keys per file. */
@@ -40,8 +37,6 @@ public final class KeyFile {
 
     // Lower case only, because other PKCS #12 readers are case-insensitive.
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
-
-    private static final ThrottledLogger LOG = ThrottledLogger.of(KeyFile.class);
 
     private KeyFile() {}
 
@@ -166,14 +161,9 @@ public final class KeyFile {
 
     private static byte[] read(Path file) {
         try {
-            if (OwnerOnlyFile.isOpenToEveryUser(file)) {
-                throw new KeyFileException(
-                        Kind.PERMISSIONS, "the key file " + file + " " + OwnerOnlyFile.OPEN_TO_EVERY_USER);
-            }
-            Set<PosixFilePermission> others = AtomicFiles.exposure(file);
-            if (!others.isEmpty()) {
-                LOG.warn("the key file {} is accessible to its group {}; keep others out of that group", file, others);
-            }
+            OwnerOnlyFile.checkMode(file).ifPresent(problem -> {
+                throw new KeyFileException(Kind.PERMISSIONS, "the key file " + file + " " + problem);
+            });
             return OwnerOnlyFile.read(file, MAX_BYTES)
                     .orElseThrow(() -> new KeyFileException(
                             Kind.CORRUPT, "the key file " + file + " has more than " + MAX_BYTES + " bytes"));

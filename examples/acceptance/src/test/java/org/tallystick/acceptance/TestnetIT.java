@@ -162,6 +162,7 @@ class TestnetIT {
         assertThat(compose.findValuesAsText("host_ip")).hasSize(6).containsOnly("127.0.0.1");
         assertThat(compose.at("/grafana/environment/GF_SERVER_HTTP_PORT").asText())
                 .isEqualTo(compose.at("/grafana/ports/0/target").asText());
+        Programs.run(shell("chmod -R 777 net/node4")); // as Docker Desktop shows a Windows folder
         Programs.run(setup(compose, net));
 
         String[] nodes = {"node1", "node2", "node3", "node4"};

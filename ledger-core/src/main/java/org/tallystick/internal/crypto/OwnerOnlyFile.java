@@ -13,13 +13,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.ThrottledLogger;
+import org.tallystick.support.internal.FileModes;
 
 /** Bounded reads of secrets and other files that other users must not access. {@link AtomicFiles} writes them. */
 public final class OwnerOnlyFile {
-    /** The error text and remedy that follow the name of a file that {@link #isOpenToEveryUser}. */
-    public static final String OPEN_TO_EVERY_USER =
-            "is accessible to every user; restrict it with chmod 600, or mount it with mode 0440";
-
+    private static final ThrottledLogger LOG = ThrottledLogger.of(OwnerOnlyFile.class);
     private static final int MAX_SECRET_BYTES = 64 << 10;
 
     private OwnerOnlyFile() {}
@@ -34,7 +33,7 @@ public final class OwnerOnlyFile {
 
     /**
      * Reads a password, a token or a key from a file that an operator has provided. The file must be regular, since a pipe would
-     * block, and not {@linkplain #isOpenToEveryUser open to every user}. Links are followed.
+     * block, and pass {@link #checkMode}. Links are followed.
      *
      * @return at most 64 KiB, which the caller may overwrite
      * @throws IOException with a message to append to "the file", which includes neither the name nor the content
@@ -44,14 +43,13 @@ public final class OwnerOnlyFile {
         try {
             if (!Files.readAttributes(file, BasicFileAttributes.class).isRegularFile()) {
                 problem = "must be a regular file, not a pipe, device or directory";
-            } else if (isOpenToEveryUser(file)) {
-                problem = OPEN_TO_EVERY_USER;
             } else {
-                Optional<byte[]> content = read(file, MAX_SECRET_BYTES);
+                Optional<String> wrongMode = checkMode(file);
+                Optional<byte[]> content = wrongMode.isEmpty() ? read(file, MAX_SECRET_BYTES) : Optional.empty();
                 if (content.isPresent()) {
                     return content.get();
                 }
-                problem = "has more than " + MAX_SECRET_BYTES + " bytes";
+                problem = wrongMode.orElse("has more than " + MAX_SECRET_BYTES + " bytes");
             }
         } catch (NoSuchFileException e) {
             problem = "cannot be read: it does not exist";
@@ -82,11 +80,32 @@ public final class OwnerOnlyFile {
     }
 
     /**
-     * Whether the file grants any permission to "others". Group access is allowed: Kubernetes and Vault Agent deliver secrets
-     * that way, and the ACL of a systemd credential appears as group access.
+     * Checks the mode of a key file or another secret. A file that every user can access is rejected, unless its file system cannot
+     * store modes. Group access is allowed: Kubernetes and Vault Agent deliver secrets that way, and the ACL of a systemd credential
+     * appears as group access. It gives a warning only if this process does not depend on it.
+     *
+     * @return why the file must not be used, with a remedy, as text that follows the file's name; empty if it may be used
      */
-    public static boolean isOpenToEveryUser(Path file) throws IOException {
-        return AtomicFiles.exposure(file).stream()
-                .anyMatch(permission -> permission.name().startsWith("OTHERS_"));
+    public static Optional<String> checkMode(Path file) throws IOException {
+        if (FileModes.exposure(file).isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isOpen = FileModes.isOpenToEveryUser(file);
+        boolean canRestrict = FileModes.canRestrict(file);
+        if (!isOpen && !canRestrict) {
+            return Optional.empty();
+        }
+        if (FileModes.areIgnored(file)) {
+            LOG.about(file)
+                    .warn("the file system of {} does not store file modes; keep others out of its folder", file);
+        } else if (!isOpen) {
+            LOG.about(file).warn("{} is accessible to its group; restrict it with chmod 600", file);
+        } else if (canRestrict) {
+            return Optional.of("is accessible to every user; restrict it with chmod 600");
+        } else {
+            return Optional.of("is accessible to every user; use a copy that this user owns, with chmod 600,"
+                    + " or mount it with mode 0440 and a group of this user");
+        }
+        return Optional.empty();
     }
 }

@@ -15,13 +15,13 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.tallystick.support.internal.FileModes;
 import org.tallystick.support.internal.Interrupts;
 
 /**
@@ -87,7 +87,7 @@ public final class AtomicFiles {
      */
     public static void createOwnerOnly(Path file, Path tempFile, Content content) throws IOException {
         Files.deleteIfExists(tempFile);
-        if (isPosix(tempFile)) {
+        if (FileModes.isPosix(tempFile)) {
             Files.createFile(
                     tempFile, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         }
@@ -161,8 +161,8 @@ public final class AtomicFiles {
     }
 
     /**
-     * Removes all group and other permissions from a file or directory, without syncing. Only logs a warning if that is not
-     * permitted, as on a volume owned by another user.
+     * Removes all group and other permissions from a file or directory, without syncing. If that is not permitted, as on a
+     * volume that this process uses through its group, it only logs a warning if every user has access.
      */
     public static void restrictToOwner(Path path) throws IOException {
         Set<PosixFilePermission> exposed = exposure(path);
@@ -174,18 +174,15 @@ public final class AtomicFiles {
         try {
             Files.setPosixFilePermissions(path, kept);
         } catch (FileSystemException e) {
-            LOG.warn("other users have access to {}; its owner should run chmod go= on it ({})", path, e.toString());
+            if (FileModes.isOpenToEveryUser(path) && !FileModes.areIgnored(path)) {
+                LOG.warn("other users have access to {}; its owner should run chmod o= on it ({})", path, e.toString());
+            }
         }
     }
 
     /** Returns the permissions that users other than the owner have on a file; empty without POSIX support. */
     public static Set<PosixFilePermission> exposure(Path file) throws IOException {
-        Set<PosixFilePermission> permissions = EnumSet.noneOf(PosixFilePermission.class);
-        if (isPosix(file)) {
-            permissions.addAll(Files.getPosixFilePermissions(file));
-            permissions.removeIf(permission -> permission.name().startsWith("OWNER_"));
-        }
-        return permissions;
+        return FileModes.exposure(file);
     }
 
     /** Deletes a file or a directory with its content, if it exists. Not atomic. Deletes symbolic links, never their targets. */
@@ -219,7 +216,11 @@ public final class AtomicFiles {
     private static void copyAndSync(Path from, Path to) throws IOException {
         if (Files.isRegularFile(from, LinkOption.NOFOLLOW_LINKS)) {
             Files.copy(from, to);
-            sync(to, isPosix(to) ? StandardOpenOption.READ : StandardOpenOption.WRITE); // the copy may be read-only
+            sync(
+                    to,
+                    FileModes.isPosix(to)
+                            ? StandardOpenOption.READ
+                            : StandardOpenOption.WRITE); // the copy may be read-only
         } else if (Files.isDirectory(from, LinkOption.NOFOLLOW_LINKS)) {
             Files.copy(from, to);
             for (String name : namesIn(from)) {
@@ -238,7 +239,7 @@ public final class AtomicFiles {
 
     /** Makes the added, renamed and removed entries of a directory durable. */
     public static void syncDirectory(Path directory) throws IOException {
-        if (isPosix(directory)) { // Windows neither supports nor needs this
+        if (FileModes.isPosix(directory)) { // Windows neither supports nor needs this
             sync(directory, StandardOpenOption.READ);
         }
     }
@@ -304,10 +305,6 @@ public final class AtomicFiles {
 
     private static Path parentOf(Path path) {
         return path.toAbsolutePath().getParent();
-    }
-
-    private static boolean isPosix(Path path) {
-        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 
     private static void sync(Path path, StandardOpenOption mode) throws IOException {

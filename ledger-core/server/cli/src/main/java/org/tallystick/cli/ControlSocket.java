@@ -43,6 +43,7 @@ import org.tallystick.model.ContractCode;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.support.ThrottledLogger;
+import org.tallystick.support.internal.FileModes;
 
 /**
  * Unix domain socket that forwards CLI commands to a running node. Only the node's user can access it.

@@ -40,6 +40,7 @@ import org.tallystick.node.internal.setup.TestNetworkWriter;
 import org.tallystick.node.internal.setup.TestNetworkWriter.Node;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.internal.FileModes;
 
 /**
  * The files and ports of a development network, which one process holds at a time. The network exists once its genesis file

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.internal.FileModes;
 
 /** Prevents a command from writing to a directory that belongs to another user. */
 final class DirectoryOwner {
@@ -21,7 +22,7 @@ final class DirectoryOwner {
         if (System.getProperty("user.name").equals("root")) {
             for (Path path : pathsOfOwner(settings)) {
                 String owner = Files.getOwner(path).getName();
-                if (!owner.equals("root")) {
+                if (!owner.equals("root") && !FileModes.areIgnored(path)) {
                     throw Exit.USAGE.because(path + " belongs to " + owner
                             + ", who could not use files created by root; run this command as that user");
                 }
@@ -40,11 +41,12 @@ final class DirectoryOwner {
             throw Exit.USAGE.because(directory + " belongs to "
                     + Files.getOwner(directory).getName() + ", who could replace its files; name a new directory");
         }
-        Set<PosixFilePermission> exposure = AtomicFiles.exposure(directory);
+        Set<PosixFilePermission> exposure = FileModes.exposure(directory);
         boolean wasShared = exposure.contains(PosixFilePermission.GROUP_WRITE)
                 || exposure.contains(PosixFilePermission.OTHERS_WRITE);
         AtomicFiles.restrictToOwner(directory);
-        if (wasShared && !AtomicFiles.namesIn(directory).isEmpty()) {
+        // Only now can no other user replace the file with which areIgnored tests the directory.
+        if (wasShared && !AtomicFiles.namesIn(directory).isEmpty() && !FileModes.areIgnored(directory)) {
             exposure.addAll(Files.getPosixFilePermissions(directory));
             Files.setPosixFilePermissions(directory, exposure); // so that a second attempt fails too
             throw Exit.USAGE.because("other users can write to " + directory

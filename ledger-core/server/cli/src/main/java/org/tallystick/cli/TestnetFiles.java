@@ -22,6 +22,7 @@ import org.tallystick.cli.TestnetLayout.TestnetNode;
 import org.tallystick.internal.crypto.RandomPassphrases;
 import org.tallystick.node.Setting;
 import org.tallystick.node.internal.setup.TestNetworkWriter;
+import org.tallystick.support.internal.FileModes;
 
 /**
  * Writes what runs and monitors a test network, next to its nodes' directories. The templates are in the resource folder

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.fixtures.Programs;
+import org.tallystick.support.internal.FileModes;
 
 /** The launchers of the CLI archive, and the code that depends on the platform. */
 class PortabilityTest {
