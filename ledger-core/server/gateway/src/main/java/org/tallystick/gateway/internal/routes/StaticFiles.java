@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -32,6 +33,7 @@ import org.tallystick.model.Bytes;
  * module from an earlier release. Documents must not be cached: the back button could reveal a previous user's data.
  */
 public final class StaticFiles {
+    /** The explorer's other modules, which no application uses, are {@linkplain ModuleBundle bundled} into its entry point. */
     public static final List<String> PATHS = List.of(
             "/",
             "/page.css",
@@ -74,56 +76,21 @@ public final class StaticFiles {
             "/js/page/anchors.js",
             "/js/page/chart-scales.js",
             "/js/page/charts.js",
-            "/js/page/columns.js",
-            "/js/page/controls.js",
             "/js/page/elements.js",
             "/js/page/en.js",
-            "/js/page/fee-dialog.js",
             "/js/page/formats.js",
-            "/js/page/forms.js",
-            "/js/page/frame.js",
-            "/js/page/health.js",
             "/js/page/account-names.js",
-            "/js/page/activity.js",
             "/js/page/labels.js",
-            "/js/page/screens/overview-charts.js",
-            "/js/page/network.js",
-            "/js/page/network-graph.js",
-            "/js/page/own-key.js",
-            "/js/page/screens/first-transaction.js",
-            "/js/page/write-access.js",
             "/js/page/nl.js",
-            "/js/page/proofs.js",
-            "/js/page/releases.js",
-            "/js/page/router.js",
-            "/js/page/screens/account.js",
-            "/js/page/screens/block.js",
-            "/js/page/screens/blocks.js",
-            "/js/page/screens/contract.js",
-            "/js/page/screens/contracts.js",
-            "/js/page/screens/governance.js",
-            "/js/page/screens/history.js",
-            "/js/page/screens/key.js",
-            "/js/page/screens/my-data.js",
-            "/js/page/screens/nodes.js",
-            "/js/page/screens/obstacle.js",
-            "/js/page/screens/overview.js",
-            "/js/page/screens/privacy.js",
-            "/js/page/screens/release.js",
-            "/js/page/screens/proof-file.js",
-            "/js/page/screens/rows.js",
-            "/js/page/screens/search.js",
-            "/js/page/screens/stake.js",
-            "/js/page/screens/transaction.js",
-            "/js/page/screens/trust.js",
             "/js/page/session.js",
             "/js/page/common-sign-in.js",
             "/js/page/sign-in-bar.js",
             "/js/page/stake/en.js",
             "/js/page/stake/nl.js",
             "/js/page/texts.js",
-            "/js/page/versions.js",
             "/js/page/values.js");
+
+    private static final String ENTRY_POINT = "/page.js";
 
     private static final Map<String, String> MEDIA_TYPES_BY_EXTENSION = Map.of(
             "html",
@@ -163,7 +130,7 @@ public final class StaticFiles {
         this.shared = Optional.empty();
         for (String path : PATHS) {
             String file = fileOf(path);
-            sources.put(file, WebApplication.class.getResource(file.substring(1)));
+            sources.put(file, ownResource(file));
         }
         application.ifPresent(present -> present.files().forEach(this::addApplicationFile));
     }
@@ -248,8 +215,10 @@ public final class StaticFiles {
     }
 
     private Bytes asServed(String file) {
-        if (file.endsWith(".js") && PATHS.contains(file)) {
-            return Bytes.utf8(DocComments.removedFrom(textOf(file)));
+        if (file.equals(ENTRY_POINT)) {
+            return Bytes.utf8(ModuleBundle.of(file, PATHS::contains, StaticFiles::ownModule));
+        } else if (file.endsWith(".js") && PATHS.contains(file)) {
+            return Bytes.utf8(ownModule(file));
         } else if (file.endsWith(".css")) {
             String folder = file.substring(0, file.lastIndexOf('/') + 1);
             String sheet = StyleImports.resolvedIn(
@@ -259,15 +228,23 @@ public final class StaticFiles {
                             .map(this::textOf));
             return Bytes.utf8(PATHS.contains(file) ? DocComments.removedFromSheet(sheet) : sheet);
         }
-        return Bytes.wrap(read(file));
+        return Bytes.wrap(read(sources.get(file)));
+    }
+
+    private static URL ownResource(String file) {
+        return Objects.requireNonNull(WebApplication.class.getResource(file.substring(1)), file);
+    }
+
+    private static String ownModule(String file) {
+        return DocComments.removedFrom(new String(read(ownResource(file)), StandardCharsets.UTF_8));
     }
 
     private String textOf(String file) {
-        return new String(read(file), StandardCharsets.UTF_8);
+        return new String(read(sources.get(file)), StandardCharsets.UTF_8);
     }
 
-    private byte[] read(String file) {
-        try (InputStream in = sources.get(file).openStream()) {
+    private static byte[] read(URL source) {
+        try (InputStream in = source.openStream()) {
             return in.readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

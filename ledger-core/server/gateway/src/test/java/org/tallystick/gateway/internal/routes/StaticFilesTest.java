@@ -3,10 +3,12 @@ package org.tallystick.gateway.internal.routes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.RecordContract;
@@ -57,6 +59,19 @@ class StaticFilesTest {
         String charts = new String(get("/charts.css", Map.of()).body().toArray(), UTF_8);
 
         assertThat(page).contains(charts).doesNotContain("@import");
+    }
+
+    @Test
+    void everyModuleThatAServedOneImportsIsServed() {
+        Pattern imports = Pattern.compile("(?m) from '(\\.[^']+)';$");
+
+        for (String path : StaticFiles.PATHS) {
+            String text = new String(get(path, Map.of()).body().toArray(), UTF_8);
+            assertThat(imports.matcher(text).results())
+                    .map(found -> URI.create(path).resolve(found.group(1)).getPath())
+                    .as("the imports of %s", path)
+                    .isSubsetOf(StaticFiles.PATHS);
+        }
     }
 
     @Test
