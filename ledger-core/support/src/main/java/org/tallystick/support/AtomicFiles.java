@@ -15,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -169,7 +170,7 @@ public final class AtomicFiles {
         if (exposed.isEmpty()) {
             return;
         }
-        Set<PosixFilePermission> kept = Files.getPosixFilePermissions(path);
+        Set<PosixFilePermission> kept = new HashSet<>(Files.getPosixFilePermissions(path));
         kept.removeAll(exposed);
         try {
             Files.setPosixFilePermissions(path, kept);
