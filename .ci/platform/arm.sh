@@ -46,7 +46,8 @@ append_entry on_x86 0
 append_entry on_arm 1
 expect entry-1.log 'os.arch = aarch64$'
 # An ARM64 process cannot load a library for another processor.
-expect libraries.log 'Loaded library .*librocksdbjni'
+expect libraries.log 'Loaded library .*librocksdbjni-linux-aarch64'
 expect libraries.log 'Loaded library .*libamazonCorrettoCryptoProvider'
+expect libraries.log 'Loaded library .*libnetty_transport_native_epoll_aarch_64'
 append_entry on_x86 2
-echo 'the quickstart continued one ledger on x86-64, on ARM64 with native RocksDB and cryptography, and on x86-64 again'
+echo 'the quickstart continued one ledger on x86-64, on ARM64 with native RocksDB, cryptography and epoll, and on x86-64 again'
