@@ -1051,6 +1051,7 @@
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XepDisableWarningsInGeneratedCode</arg>
                 <arg>-XepExcludedPaths:.*/target/.*</arg>
+                <arg>-Xep:DefaultLocale:WARN</arg>
                 <!-- Error Prone warnings fail the build too, except for a few that are a matter of taste. -->
                 <arg>-Xep:CollectionUndefinedEquality:OFF</arg>
                 <arg>-Xep:EnumOrdinal:OFF</arg>
@@ -1068,6 +1069,7 @@
                     <!-- What matters in a library but is only noise in its tests. -->
                     <arg>-Xep:AddressSelection:OFF</arg>
                     <arg>-Xep:ArrayRecordComponent:OFF</arg>
+                    <arg>-Xep:DefaultLocale:OFF</arg>
                     <arg>-Xep:IntLongMath:OFF</arg>
                     <arg>-Xep:NarrowCalculation:OFF</arg>
                     <arg>-Xep:OperatorPrecedence:OFF</arg>

@@ -44,12 +44,11 @@ final class H2ErasureGuard implements ErasureGuard {
     }
 
     private List<String> triggersOn(Reference reference) throws SQLException {
-        return sql.query(
-                "select TRIGGER_NAME from INFORMATION_SCHEMA.TRIGGERS where upper(EVENT_OBJECT_SCHEMA) = ?"
-                        + " and upper(EVENT_OBJECT_TABLE) = ? order by 1",
-                row -> row.getString(1),
-                schemaOf(reference),
-                tableOf(reference));
+        return SqlSession.lookUp(
+                sql.connection(),
+                qualifiedName(reference),
+                "select EVENT_OBJECT_SCHEMA || '.' || EVENT_OBJECT_TABLE, TRIGGER_NAME"
+                        + " from INFORMATION_SCHEMA.TRIGGERS order by 2");
     }
 
     /** H2 requires a trigger to be in the same schema as its table. */
@@ -62,9 +61,9 @@ final class H2ErasureGuard implements ErasureGuard {
 
     /** H2 shows non-administrators only their own locks, so {@link #openWriters} would find nothing. */
     private void requireAdministrator() throws SQLException {
-        String query =
-                "select 1 from INFORMATION_SCHEMA.USERS where IS_ADMIN and upper(USER_NAME) = upper(current_user)";
-        if (!sql.finds(query)) {
+        String user =
+                sql.queryFirst("select current_user", row -> row.getString(1)).orElseThrow();
+        if (!sql.findsName(user, "select USER_NAME from INFORMATION_SCHEMA.USERS where IS_ADMIN")) {
             throw new SQLException(
                     "connect to H2 as an administrator, since no other user sees the host's open transactions",
                     SqlSession.MISMATCH);
@@ -73,27 +72,19 @@ final class H2ErasureGuard implements ErasureGuard {
 
     @Override
     public List<String> openWriters(Reference reference) throws SQLException {
-        return sql.query(
-                "select SESSION_ID from INFORMATION_SCHEMA.LOCKS where upper(TABLE_SCHEMA) = ?"
-                        + " and upper(TABLE_NAME) = ? and SESSION_ID <> SESSION_ID()",
-                row -> row.getString(1),
-                schemaOf(reference),
-                tableOf(reference));
+        return SqlSession.lookUp(
+                sql.connection(),
+                qualifiedName(reference),
+                "select TABLE_SCHEMA || '.' || TABLE_NAME, SESSION_ID from INFORMATION_SCHEMA.LOCKS"
+                        + " where SESSION_ID <> SESSION_ID()");
     }
 
-    /** Returns upper case, like {@link #tableOf}, since identifier case depends on the H2 mode. */
-    private String schemaOf(Reference reference) throws SQLException {
+    /** Returns the table's name with its schema, and without a catalog. */
+    private String qualifiedName(Reference reference) throws SQLException {
         String[] parts = reference.table().split("\\.", -1);
         String schema =
                 parts.length > 1 ? parts[parts.length - 2] : sql.connection().getSchema();
-        return schema.toUpperCase(Locale.ROOT);
-    }
-
-    private static String tableOf(Reference reference) {
-        return reference
-                .table()
-                .substring(reference.table().lastIndexOf('.') + 1)
-                .toUpperCase(Locale.ROOT);
+        return schema + "." + parts[parts.length - 1];
     }
 
     /** Public only so that H2 can instantiate it. The class name is stored in databases and must not change. */
@@ -112,14 +103,14 @@ final class H2ErasureGuard implements ErasureGuard {
                 throws SQLException {
             String[] parts = trigger.split("\\" + SEPARATOR, -1); // H2 extends the first part during ALTER TABLE
             erased = parts[PART_WITH_TABLE];
-            try (PreparedStatement select =
-                    connection.prepareStatement("select ORDINAL_POSITION from INFORMATION_SCHEMA.COLUMNS"
-                            + " where TABLE_SCHEMA = ? and TABLE_NAME = ? and lower(COLUMN_NAME) = ?")) {
-                SqlSession.bind(select, List.of(schema, table, parts[PART_WITH_COLUMN]));
-                try (ResultSet found = select.executeQuery()) {
-                    column = found.next() ? found.getInt(1) - 1 : NO_COLUMN;
-                }
-            }
+            List<String> positions = SqlSession.lookUp(
+                    connection,
+                    parts[PART_WITH_COLUMN],
+                    "select COLUMN_NAME, ORDINAL_POSITION from INFORMATION_SCHEMA.COLUMNS"
+                            + " where TABLE_SCHEMA = ? and TABLE_NAME = ?",
+                    schema,
+                    table);
+            column = positions.isEmpty() ? NO_COLUMN : Integer.parseInt(positions.get(0)) - 1;
         }
 
         @Override

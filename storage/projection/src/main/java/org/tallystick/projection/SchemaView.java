@@ -64,7 +64,7 @@ final class SchemaView extends DataSourceView {
                 SqlSession sql = new SqlSession(connection, name, SqlSession.WRITER_TIMEOUT_MS)) {
             sql.begin();
             sql.lockCatalog();
-            if (!sql.finds("select 1 from INFORMATION_SCHEMA.SCHEMATA where lower(SCHEMA_NAME) = ?", name)) {
+            if (!sql.findsName(name, "select SCHEMA_NAME from INFORMATION_SCHEMA.SCHEMATA")) {
                 createIn(sql);
             }
             sql.commit();

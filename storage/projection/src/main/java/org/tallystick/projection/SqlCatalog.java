@@ -155,8 +155,8 @@ final class SqlCatalog {
     private void readIndexes() throws SQLException {
         if (!sql.isPostgres()) {
             indexesOfH2.addAll(sql.query(
-                    "select lower(INDEX_NAME) from INFORMATION_SCHEMA.INDEXES where INDEX_SCHEMA = current_schema",
-                    row -> row.getString(1)));
+                    "select INDEX_NAME from INFORMATION_SCHEMA.INDEXES where INDEX_SCHEMA = current_schema",
+                    row -> row.getString(1).toLowerCase(Locale.ROOT)));
         }
     }
 

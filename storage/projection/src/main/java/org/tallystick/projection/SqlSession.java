@@ -195,13 +195,12 @@ final class SqlSession implements AutoCloseable {
         connection.rollback();
     }
 
-    /** Whether the name resolves to a database object. Uses upper case for H2's catalog, which works in all H2 modes. */
+    /** Whether the name resolves to a database object. Ignores case in H2's catalog, which works in all H2 modes. */
     boolean exists(String name) throws SQLException {
-        String sql = postgres
-                ? "select 1 where to_regclass(?) is not null or to_regtype(?) is not null"
-                : "select 1 from INFORMATION_SCHEMA.TABLES where TABLE_SCHEMA = current_schema"
-                        + " and (TABLE_NAME = ? or lower(TABLE_NAME) = ?)";
-        return finds(sql, name, name);
+        return postgres
+                ? finds("select 1 where to_regclass(?) is not null or to_regtype(?) is not null", name, name)
+                : findsName(
+                        name, "select TABLE_NAME from INFORMATION_SCHEMA.TABLES where TABLE_SCHEMA = current_schema");
     }
 
     /** Whether an application table exists; the name may be schema-qualified and in any case. */
@@ -210,9 +209,7 @@ final class SqlSession implements AutoCloseable {
             return exists(name);
         }
         String wanted = name.contains(".") ? name : connection.getSchema() + "." + name;
-        return finds(
-                "select 1 from INFORMATION_SCHEMA.TABLES where lower(TABLE_SCHEMA || '.' || TABLE_NAME) = ?",
-                wanted.toLowerCase(Locale.ROOT));
+        return findsName(wanted, "select TABLE_SCHEMA || '.' || TABLE_NAME from INFORMATION_SCHEMA.TABLES");
     }
 
     /** Whether a column has a text type. H2 would silently compare other types with text and match nothing. */
@@ -281,6 +278,30 @@ final class SqlSession implements AutoCloseable {
     /** Whether a query returns any rows. */
     boolean finds(String sql, Object... values) throws SQLException {
         return !query(sql, row -> true, values).isEmpty();
+    }
+
+    /**
+     * Returns the last column of the rows whose first column is the name, in any case. SQL cannot compare them, since its case
+     * mapping follows the default locale: in Turkish, the lower case of {@code I} is not {@code i}.
+     */
+    static List<String> lookUp(Connection connection, String name, String sql, Object... values) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            bind(statement, Arrays.asList(values));
+            try (ResultSet rows = statement.executeQuery()) {
+                List<String> found = new ArrayList<>();
+                while (rows.next()) {
+                    if (name.equalsIgnoreCase(rows.getString(1))) {
+                        found.add(rows.getString(rows.getMetaData().getColumnCount()));
+                    }
+                }
+                return found;
+            }
+        }
+    }
+
+    /** Whether a query's first column has the name, in any case. */
+    boolean findsName(String name, String sql) throws SQLException {
+        return !lookUp(connection, name, sql).isEmpty();
     }
 
     /**

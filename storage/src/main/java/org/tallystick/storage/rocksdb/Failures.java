@@ -41,9 +41,16 @@ final class Failures {
         }
         return switch (status.getCode()) {
             case Corruption, InvalidArgument, NotSupported, NotFound -> StorageException.Kind.CORRUPT;
-            // A required database file is missing, which is not a transient I/O error.
-            case IOError -> message.contains("No such file") ? StorageException.Kind.CORRUPT : StorageException.Kind.IO;
+            case IOError -> isFileMissing(status) ? StorageException.Kind.CORRUPT : StorageException.Kind.IO;
             default -> StorageException.Kind.IO;
         };
+    }
+
+    /**
+     * A missing database file is not a transient I/O error. The system's message for it is localized, and the Java API has no name
+     * for its subcode. The other subcodes without a name belong to features that the store does not use.
+     */
+    private static boolean isFileMissing(Status status) {
+        return status.getSubCode() == Status.SubCode.Undefined;
     }
 }

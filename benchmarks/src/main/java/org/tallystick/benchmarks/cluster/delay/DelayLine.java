@@ -1,6 +1,7 @@
 package org.tallystick.benchmarks.cluster.delay;
 
 import java.util.Comparator;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import org.tallystick.testkit.sim.SimProfile;
@@ -37,7 +38,7 @@ final class DelayLine {
 
     /** Returns the MAC address of the given node. */
     static String macOf(int node) {
-        return String.format("%02x:00:00:00:00:%02x", MAC_PREFIX, node + 1);
+        return String.format(Locale.ROOT, "%02x:00:00:00:00:%02x", MAC_PREFIX, node + 1);
     }
 
     /** Enqueues a packet; ignores any that is not between two nodes. */

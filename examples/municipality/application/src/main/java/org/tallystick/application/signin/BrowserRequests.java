@@ -10,7 +10,6 @@ import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
 import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
 import com.nimbusds.openid.connect.sdk.LogoutRequest;
 import com.nimbusds.openid.connect.sdk.Nonce;
-import com.nimbusds.openid.connect.sdk.Prompt;
 import com.nimbusds.openid.connect.sdk.claims.ACR;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import java.net.URI;
@@ -36,7 +35,7 @@ record BrowserRequests(OpenIdSettings settings, OIDCProviderMetadata provider) {
         settings.maxAge().ifPresent(age -> request.maxAge((int) age.toSeconds()));
         // Without logout support, the next user of this browser would be signed in as the previous one.
         if (forceLogin || provider.getEndSessionEndpointURI() == null) {
-            request.prompt(new Prompt(Prompt.Type.LOGIN));
+            request.customParameter("prompt", "login"); // the SDK's own type is spelled by the default locale
         }
         // A fragment is not sent to servers, so the code does not appear in proxy logs.
         List<ResponseMode> modes = provider.getResponseModes();

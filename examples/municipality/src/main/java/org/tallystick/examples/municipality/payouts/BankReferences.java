@@ -21,8 +21,11 @@ import org.tallystick.officefiles.bank.BankStatement;
 record BankReferences(Hash chainId, String town) {
     private static final int FILE_DIGITS = 20;
     private static final int TRANSFER_DIGITS = 24;
-    private static final Pattern OURS = Pattern.compile(
-            "\\b(?:(\\d{1,9})-\\p{XDigit}{%d}|\\p{XDigit}{%d}-(\\d{1,9}))\\b".formatted(TRANSFER_DIGITS, FILE_DIGITS));
+    private static final Pattern OURS = Pattern.compile(String.format(
+            Locale.ROOT,
+            "\\b(?:(\\d{1,9})-\\p{XDigit}{%d}|\\p{XDigit}{%d}-(\\d{1,9}))\\b",
+            TRANSFER_DIGITS,
+            FILE_DIGITS));
 
     static BankReferences of(Town town) {
         return new BankReferences(town.kit().ledger().chainId(), town.id().name());

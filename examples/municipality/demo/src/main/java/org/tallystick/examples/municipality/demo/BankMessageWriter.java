@@ -58,7 +58,7 @@ record BankMessageWriter(String iban, Style style, int number, List<Posting> pos
                 + balances
                 + joined(postings, this::entries);
         return document(
-                "camt.%s.001.0%d".formatted(message, style.version()),
+                "camt." + message + ".001.0" + style.version(),
                 tag(root, tag("GrpHdr", tag("MsgId", "M" + number) + created) + tag(element, body)));
     }
 

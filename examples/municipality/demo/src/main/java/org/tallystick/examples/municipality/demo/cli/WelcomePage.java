@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.tallystick.examples.municipality.Town;
@@ -21,7 +22,7 @@ record WelcomePage(List<LinkSection> sections) {
     private static final int MAX_MAILS = 50;
     private static final Pattern LOCAL_ADDRESS = Pattern.compile("http://127\\.0\\.0\\.1:[^\\s<]+");
     private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm").withZone(Town.ZONE);
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT).withZone(Town.ZONE);
 
     /** A card of links. */
     record LinkSection(String title, String introduction, List<RoleLink> links) {}
