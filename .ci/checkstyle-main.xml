@@ -20,7 +20,24 @@
     <property name="id" value="recurringSchedule" />
     <property name="files" value="tallystick[\\/]benchmarks[\\/]" />
   </module>
+  <module name="RegexpSingleline">
+    <property name="id" value="partialSync" />
+    <property name="format" value="&quot;rw[sd]&quot;|\bStandardOpenOption\.D?SYNC\b|\bgetFD\(\)" />
+    <property name="message" value="On macOS this leaves the data in the cache of the disk: use AtomicFiles or FileChannel.force." />
+  </module>
+  <!-- These map only hexadecimal digits, which are the same in all locales. -->
+  <module name="SuppressionSingleFilter">
+    <property name="id" value="caseMappingInSql" />
+    <property name="files" value="[\\/](DerivedRows|PostgresErasureGuard)\.java$" />
+  </module>
   <module name="TreeWalker">
+    <module name="IllegalTokenText">
+      <property name="id" value="caseMappingInSql" />
+      <property name="tokens" value="STRING_LITERAL, TEXT_BLOCK_CONTENT" />
+      <property name="format" value="\b(lower|upper|lcase|ucase)\(|\bilike\b" />
+      <property name="ignoreCase" value="true" />
+      <property name="message" value="Case mapping in SQL follows the default locale: compare the names in Java." />
+    </module>
     <module name="MethodLength">
       <property name="max" value="70" />
       <message key="maxLen.method" value="{2} has {0} lines, the limit is {1}: split it." />

@@ -238,6 +238,14 @@ public final class AtomicFiles {
         }
     }
 
+    /**
+     * Makes the content and size of an existing file durable, but not its directory entry. Unlike a synchronous open mode or
+     * {@link java.io.FileDescriptor#sync}, this also flushes the disk's cache on macOS. Needs write access.
+     */
+    public static void syncContent(Path file) throws IOException {
+        sync(file, StandardOpenOption.WRITE, /* withMetadata= */ false);
+    }
+
     /** Makes the added, renamed and removed entries of a directory durable. */
     public static void syncDirectory(Path directory) throws IOException {
         if (FileModes.isPosix(directory)) { // Windows neither supports nor needs this
@@ -309,9 +317,13 @@ public final class AtomicFiles {
     }
 
     private static void sync(Path path, StandardOpenOption mode) throws IOException {
+        sync(path, mode, /* withMetadata= */ true);
+    }
+
+    private static void sync(Path path, StandardOpenOption mode, boolean withMetadata) throws IOException {
         Interrupts.shield(() -> {
             try (FileChannel channel = FileChannel.open(path, mode)) {
-                channel.force(true);
+                channel.force(withMetadata);
                 return null;
             }
         });

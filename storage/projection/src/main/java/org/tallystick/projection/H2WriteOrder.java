@@ -76,11 +76,15 @@ final class H2WriteOrder {
         @Override
         public FileChannel open(String mode) throws IOException {
             boolean isDatabase = mode.equals("rw") && name.endsWith(Constants.SUFFIX_MV_FILE);
-            return isDatabase ? new LastBlockLast(super.open("rwd")) : super.open(mode); // "d": each write is durable
+            FileChannel file = super.open(mode);
+            return isDatabase ? new LastBlockLast(file) : file;
         }
     }
 
-    /** Writes a chunk's last block only after the others are durable, since a disk may reorder the blocks of a single write. */
+    /**
+     * Makes each write durable. Writes a chunk's last block only after the others, since a disk may reorder the blocks of a single
+     * write.
+     */
     // These methods share no file position, and reads should not block on disk writes.
     @SuppressWarnings("UnsynchronizedOverridesSynchronized")
     private static final class LastBlockLast extends FileBase {
@@ -95,16 +99,21 @@ final class H2WriteOrder {
         public int write(ByteBuffer bytes, long position) throws IOException {
             catchWriterFailure();
             if (position == 0 || bytes.remaining() <= BLOCK_BYTES) {
-                return file.write(bytes, position);
+                return synced(file.write(bytes, position));
             }
             int written = file.write(bytes.slice(bytes.position(), bytes.remaining() - BLOCK_BYTES), position);
             bytes.position(bytes.position() + written);
-            return written;
+            return synced(written);
         }
 
         @Override
         public int write(ByteBuffer bytes) throws IOException {
-            return file.write(bytes);
+            return synced(file.write(bytes));
+        }
+
+        private int synced(int written) throws IOException {
+            file.force(/* metaData= */ false);
+            return written;
         }
 
         @Override

@@ -13,8 +13,13 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 import javax.sql.DataSource;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordedEvent;
+import jdk.jfr.consumer.RecordingFile;
 import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
 import org.h2.mvstore.MVMap;
@@ -31,8 +36,6 @@ class EmbeddedDatabaseTest {
             + " create index by_note on notes (note); insert into notes values (1, 'old')";
 
     private static final Path LOCKS = Path.of("/proc/locks");
-    private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
-    private static final int O_DSYNC = 0x1000;
 
     @TempDir
     private Path directory;
@@ -255,31 +258,28 @@ class EmbeddedDatabaseTest {
 
     /** Otherwise a loss of power can take the database back behind a sync, and so behind a confirmed erasure. */
     @Test
+    @Tag("slow")
     void eachWriteIsOnTheDiskBeforeTheNext() throws SQLException, IOException {
-        assumeTrue(Files.isDirectory(DESCRIPTORS.resolveSibling("fdinfo")), "needs Linux");
-        try (Connection open = source().getConnection()) {
-            assertThat(openFlagsOf(directory.resolve("lists/lists.mv.db")) & O_DSYNC)
-                    .isEqualTo(O_DSYNC);
+        Path events = directory.resolve("events.jfr");
+        try (Recording recording = new Recording()) {
+            recording.enable("jdk.FileWrite").withoutThreshold().withoutStackTrace();
+            recording.enable("jdk.FileForce").withoutThreshold().withoutStackTrace();
+            recording.start();
+            sql("create table numbers as select x from system_range(1, 10000)");
+            recording.stop();
+            recording.dump(events);
         }
-    }
 
-    private static int openFlagsOf(Path file) throws IOException {
-        for (String descriptor : DESCRIPTORS.toFile().list()) {
-            if (isSameFile(DESCRIPTORS.resolve(descriptor), file)) {
-                String info =
-                        Files.readString(DESCRIPTORS.resolveSibling("fdinfo").resolve(descriptor));
-                return Integer.parseInt(info.replaceFirst("(?s).*?flags:\\s*(\\d+).*", "$1"), 8);
-            }
-        }
-        throw new AssertionError(file + " is not open");
-    }
-
-    private static boolean isSameFile(Path descriptor, Path file) {
-        try {
-            return Files.isSameFile(descriptor, file);
-        } catch (IOException closedMeanwhile) {
-            return false;
-        }
+        String file = directory.resolve("lists/lists.mv.db").toString();
+        String operations = RecordingFile.readAllEvents(events).stream()
+                .filter(event -> event.hasField("path") && file.equals(event.getString("path")))
+                .sorted(Comparator.comparing(RecordedEvent::getStartTime))
+                .map(event -> event.hasField("bytesWritten") ? "write " : "sync ")
+                .collect(Collectors.joining());
+        assertThat(operations)
+                .startsWith("write ")
+                .doesNotContain("write write")
+                .endsWith("sync ");
     }
 
     @Test

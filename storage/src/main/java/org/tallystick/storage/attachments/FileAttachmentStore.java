@@ -17,6 +17,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.tallystick.spi.storage.AttachmentStore;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.internal.LocalPaths;
 
 /**
  * Stores attachments as files in one directory. Exclude it from backups and snapshots. Thread-safe.
@@ -48,7 +49,7 @@ public final class FileAttachmentStore implements AttachmentStore {
 
     private FileAttachmentStore(Path directory, LongSupplier limit) {
         this.limit = Objects.requireNonNull(limit, "limit");
-        this.directory = directory.toAbsolutePath();
+        this.directory = LocalPaths.absolute(directory);
     }
 
     /** Creates a store in a directory dedicated to this node. Opening it restricts the directory to its owner. */
@@ -121,7 +122,7 @@ public final class FileAttachmentStore implements AttachmentStore {
         Path draft = requireDirectory().resolve(drafts.incrementAndGet() + DRAFT_SUFFIX);
         CountedFile out = new CountedFile(draft);
         try {
-            Path target = directory.resolve(writeDraft(out, content));
+            Path target = directory.resolve(writeDraft(draft, out, content));
             long replaced = diskUsageOf(target);
             Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
             size.addAndGet(-replaced);
@@ -134,7 +135,7 @@ public final class FileAttachmentStore implements AttachmentStore {
     }
 
     /** Writes durably, and returns the file name supplied by the content. */
-    private String writeDraft(CountedFile out, FileContent content) throws IOException {
+    private String writeDraft(Path draft, CountedFile out, FileContent content) throws IOException {
         try (out) {
             String name = content.writeTo(out);
             if (name.startsWith(DATA_PREFIX) && directory.toFile().getUsableSpace() < RESERVE_BYTES) {
@@ -142,7 +143,7 @@ public final class FileAttachmentStore implements AttachmentStore {
             } else if (name.startsWith(DATA_PREFIX)) {
                 requireWithinLimit(0);
             }
-            out.file.getFD().sync();
+            AtomicFiles.syncContent(draft);
             return name;
         }
     }
@@ -154,9 +155,10 @@ public final class FileAttachmentStore implements AttachmentStore {
             requireWithinLimit(bytes.length);
         }
         long before = diskUsageOf(target);
-        try (RandomAccessFile file = new RandomAccessFile(target.toFile(), "rwd")) { // "d": each write is durable
+        try (RandomAccessFile file = new RandomAccessFile(target.toFile(), "rw")) {
             file.seek(position);
             file.write(bytes);
+            AtomicFiles.syncContent(target);
         } finally {
             size.addAndGet(diskUsageOf(target) - before);
         }

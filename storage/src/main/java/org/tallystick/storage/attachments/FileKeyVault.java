@@ -16,6 +16,7 @@ import org.tallystick.internal.crypto.RandomPassphrases;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.storage.KeyVault;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.internal.LocalPaths;
 
 /**
  * Stores the root key in a passphrase-encrypted file (PBKDF2-HMAC-SHA-256, AES-256-GCM). The file is smaller than a sector and
@@ -38,7 +39,7 @@ public final class FileKeyVault implements KeyVault {
     private AesGcm cipher;
 
     private FileKeyVault(Path file, Derivation keys) {
-        this.file = file.toAbsolutePath();
+        this.file = LocalPaths.absolute(file);
         this.keys = keys;
     }
 
@@ -83,10 +84,11 @@ public final class FileKeyVault implements KeyVault {
     }
 
     private void overwrite(byte[] root) throws IOException {
-        try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rwd")) { // "d": each write is durable
+        try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
             out.seek(SALT_SIZE);
             out.write(cipher.seal(RECORD_NUMBER, root));
         }
+        AtomicFiles.syncContent(file);
     }
 
     private void create(byte[] root) throws IOException {

@@ -62,10 +62,11 @@ record StoreMarker(Path file, Set<String> declaredLosses) {
         /** Overwrites the file in place, which preserves its owner and needs no additional disk space. */
         void writeTo(Path file) throws IOException {
             byte[] content = toBytes();
-            try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rwd")) { // "d": each write is durable
+            try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
                 out.write(content);
                 out.setLength(content.length);
             }
+            AtomicFiles.syncContent(file);
         }
     }
 

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.rocksdb.RocksDBException;
+import org.tallystick.support.AtomicFiles;
 
 /**
  * The write-ahead log files of a database. RocksDB recycles them, so each retains the largest size that it ever had, and one
@@ -52,9 +53,7 @@ record WriteAheadLogs(RocksDbStore store, Database database, CommitWriter writer
     /** Syncs the logs in a database's directory. */
     static void sync(Path directory) throws IOException {
         for (Path file : files(directory)) {
-            try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
-                out.getFD().sync();
-            }
+            AtomicFiles.syncContent(file);
         }
     }
 

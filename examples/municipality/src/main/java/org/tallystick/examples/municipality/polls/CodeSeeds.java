@@ -72,7 +72,8 @@ final class CodeSeeds {
     void destroy(String poll, Runnable report) {
         try {
             synchronized (this) {
-                Files.write(fileOf(poll), new byte[Hash.SIZE], StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+                Files.write(fileOf(poll), new byte[Hash.SIZE], StandardOpenOption.WRITE);
+                AtomicFiles.syncContent(fileOf(poll));
             }
             report.run();
             Files.delete(fileOf(poll));

@@ -51,8 +51,8 @@ record SpareFiles(Path directory) {
         try (RandomAccessFile out = new RandomAccessFile(spare.get().toFile(), "rw")) {
             out.write(text.getBytes(StandardCharsets.UTF_8));
             out.setLength(out.getFilePointer());
-            out.getFD().sync();
         }
+        AtomicFiles.syncContent(spare.get());
         AtomicFiles.rename(spare.get(), file);
         return true;
     }

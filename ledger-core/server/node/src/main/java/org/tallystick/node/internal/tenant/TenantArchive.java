@@ -121,8 +121,8 @@ public final class TenantArchive {
             try (FileOutputStream file =
                     new FileOutputStream(Files.createFile(path).toFile())) {
                 copy(in, file, entry.size());
-                file.getFD().sync();
             }
+            AtomicFiles.syncContent(path);
             AtomicFiles.restrictToOwner(path); // key files must not be world-readable
         }
         if (left != 0) {

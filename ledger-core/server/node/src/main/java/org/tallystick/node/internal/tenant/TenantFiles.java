@@ -279,9 +279,10 @@ public record TenantFiles(Path home) {
     private static void overwriteRootKey(Path directory) throws IOException {
         Path vault = directory.resolve(VAULT);
         if (Files.isRegularFile(vault)) {
-            try (RandomAccessFile file = new RandomAccessFile(vault.toFile(), "rwd")) { // "d": each write is durable
+            try (RandomAccessFile file = new RandomAccessFile(vault.toFile(), "rw")) {
                 file.write(new byte[Math.toIntExact(file.length())]);
             }
+            AtomicFiles.syncContent(vault);
         }
     }
 
