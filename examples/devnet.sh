@@ -1,6 +1,6 @@
 #!/bin/sh
 # Starts a development network of four nodes on this machine. All options: sh examples/devnet.sh --help
-# Builds the CLI if it has changed, and runs tallystick devnet from an installed copy, whose nodes start much faster.
+# Builds the CLI if it has changed, and runs tallystick devnet. On Linux it uses an installed copy, whose nodes start much faster.
 set -eu
 root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd)
 module=ledger-core/server/cli
@@ -21,13 +21,13 @@ prepare() {
     echo 'Archiving the classes of a node, so that nodes start faster.' >&2
     rm -rf "$fast" "$stamp"
     sh "$root/$module/install.sh" "$fast" >"$target/fast.log" 2>&1 ||
-        echo "That is not possible here, so the nodes start more slowly: $(tail -n 1 "$target/fast.log")" >&2
+        echo "That is not possible here, so the nodes start more slowly. The reason is in $target/fast.log" >&2
     echo "$installed_for $root" >"$stamp"
 }
 
-case " $* " in
+case "$(uname) $* " in
 *' --help '* | *' -h '*) ;;
-*)
+'Linux '*)
     (
         if command -v flock >/dev/null 2>&1; then flock 9; fi
         is_prepared || prepare

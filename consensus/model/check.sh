@@ -46,7 +46,7 @@ check_states() {
     build search.pml "$@"
     search -w22
     # The verifier also reports no errors if it ran out of depth or memory.
-    if ! grep -q 'errors: 0$' "$work/log" || grep -q 'too small\|not completed\|out of memory' "$work/log"; then
+    if ! grep -q 'errors: 0$' "$work/log" || grep -E -q 'too small|not completed|out of memory' "$work/log"; then
         fail 1 "The model failed: $(cat "$work/log")"
     fi
     required=$(sed -n 's/^ *REACH(\([A-Za-z]*\),.*/\1/p' "$model"/*.pml)
@@ -81,7 +81,7 @@ check_faults() {
 print_counterexample() {
     fault_names | grep -qxF -- "$1" || fail 2 "There is no fault \"$1\". The faults are: $(fault_names | paste -sd' ' -)"
     find_fork "$1" -DCOUNTEREXAMPLE
-    (cd "$work" && ./pan -S -r search.pml.trail) | grep '^validator \|^  the vote \|^blocks '
+    (cd "$work" && ./pan -S -r search.pml.trail) | grep -E '^validator |^  the vote |^blocks '
 }
 
 check_traces() {
@@ -92,7 +92,7 @@ check_traces() {
     status=0
     for trace in "$@"; do
         search -w10 <"$trace"
-        echo "$trace: $(grep -m1 '^accepted\|^rejected' "$work/log" || head -n 1 "$work/log")"
+        echo "$trace: $(grep -E -m1 '^accepted|^rejected' "$work/log" || head -n 1 "$work/log")"
         grep -q '^accepted' "$work/log" && grep -q 'errors: 0$' "$work/log" || status=1
     done
     return $status

@@ -9,13 +9,24 @@ fail() {
     exit 1
 }
 
+# Prints an absolute path, which need not exist. Keeps symbolic links, so that an update of Java can change them.
+absolute() {
+    if [ -d "$1" ]; then
+        (CDPATH='' cd -- "$1" && pwd)
+    else
+        parent=$(absolute "$(dirname -- "$1")")
+        printf '%s/%s\n' "${parent%/}" "$(basename -- "$1")"
+    fi
+}
+
 module=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
 case $#:${1:-} in 1:[!-]*) ;; *) fail 'Usage: sh install.sh DIRECTORY' ;; esac
+[ "$(uname)" = Linux ] || fail 'This script needs Linux. Elsewhere, run bin/tallystick of the CLI archive; it needs no installation.'
 java=$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}java") || fail 'There is no java command; install Java 17 or later.'
 { command -v zip && command -v unzip; } >/dev/null || fail 'Install zip and unzip first.'
 [ -d "$module/lib" ] || [ -f "$module/target/cli.jar" ] || fail "The CLI is not built yet. Run: $module/tallystick --help"
-home=$(realpath -m -s -- "$1")
-java=$(realpath -s -- "$java")
+home=$(absolute "$1")
+java=$(absolute "$java")
 case $home$java in *[!A-Za-z0-9/._+-]*) fail "Use only letters, digits and ._+- in $home and $java" ;; esac
 [ ! -e "$home" ] || fail "$home exists, and a node may be running from it. Choose a new directory."
 
@@ -113,13 +124,14 @@ create_archive() {
     return 1
 }
 
+mkdir "$home/lib"
 if [ -d "$module/lib" ]; then
-    install -D -m 644 -t "$home/lib" "$module"/lib/*.jar
+    install -m 644 -t "$home/lib" "$module"/lib/*.jar
     for_platform=$module/lib/$(uname -s)-$(uname -m)
     [ ! -d "$for_platform" ] || install -m 644 -t "$home/lib" "$for_platform"/*.jar
     install -m 644 "$module/lib/launch.sh" "$home"
 else
-    install -D -m 644 -t "$home/lib" "$module/target/cli.jar" "$module"/target/lib/*
+    install -m 644 -t "$home/lib" "$module/target/cli.jar" "$module"/target/lib/*
     install -m 644 "$module/launch.sh" "$home"
 fi
 for jar in "$home"/lib/*; do remove_signature "$jar"; done

@@ -151,6 +151,18 @@ class LauncherIT {
         assertThat(launch.err()).contains("Using Parallel");
     }
 
+    @Test
+    void theDevnetTriesNoInstallationOnMacOs() throws Exception {
+        Path uname = Files.writeString(directory.resolve("uname"), "#!/bin/sh\necho Darwin\n");
+        Files.setPosixFilePermissions(uname, PosixFilePermissions.fromString("rwx------"));
+
+        Launch launch = run(
+                script("examples/devnet.sh", "ledger-core/server/cli/launch.sh"),
+                "mkdir -p ledger-core/server/cli/target && touch ledger-core/server/cli/target/cli.jar");
+
+        assertThat(launch.err()).contains("Could not find or load main class").doesNotContain("Archiving", "slowly");
+    }
+
     /** Copies a script, a file that it needs and the launcher into the fake checkout. */
     private ProcessBuilder script(String name, String needed) throws IOException {
         for (String file : List.of(".mvn/launch.sh", name, needed)) {

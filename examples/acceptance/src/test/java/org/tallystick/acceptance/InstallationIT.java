@@ -64,6 +64,17 @@ class InstallationIT {
         assertThat(directory.resolve("program")).doesNotExist();
     }
 
+    @Test
+    void anotherSystemThanLinuxIsToldWhatToRun() throws Exception {
+        Path uname = Files.writeString(directory.resolve("uname"), "#!/bin/sh\necho Darwin\n");
+        assertThat(uname.toFile().setExecutable(true)).isTrue();
+        ProcessBuilder install = install(directory.resolve("program"));
+        install.environment().put("PATH", directory + ":" + System.getenv("PATH"));
+
+        assertThat(Programs.attempt(install).output()).contains("needs Linux", "bin/tallystick");
+        assertThat(directory.resolve("program")).doesNotExist();
+    }
+
     private static ProcessBuilder install(Path home) {
         return new ProcessBuilder("sh", "../../ledger-core/server/cli/install.sh", home.toString());
     }
