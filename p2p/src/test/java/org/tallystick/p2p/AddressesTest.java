@@ -1,6 +1,7 @@
 package org.tallystick.p2p;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -8,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.UnknownHostException;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
@@ -86,7 +88,13 @@ class AddressesTest extends TransportTestBase {
         answer.set(new InetAddress[] {host(10), host(11), host(12)});
         TestNode node = start(1, toName(live.getPort(), this::lookUp));
         awaitConnected(node, start(2, at(live)));
-        awaitAttempt(node, NAME + ":" + live.getPort() + " (127.0.0.10:" + live.getPort() + "): Connection refused");
+        String reason = refusalAt(new InetSocketAddress(host(10), live.getPort()));
+        awaitAttempt(node, NAME + ":" + live.getPort() + " (127.0.0.10:" + live.getPort() + "): " + reason);
+    }
+
+    /** Returns the system's text for a refused connection, which depends on the locale. */
+    private static String refusalAt(InetSocketAddress closed) {
+        return catchThrowable(() -> SocketChannel.open(closed).close()).getMessage();
     }
 
     @Test
@@ -154,7 +162,7 @@ class AddressesTest extends TransportTestBase {
         InetSocketAddress nobody = free(21); // on 127.0.0.1 the next node to start could get this port
         TestNode otherChain = start(2, Hash.fromHex("11".repeat(32)), 1, id -> true, transport());
         TestNode node = start(1, transport().bootstrap(List.of(nobody, addressOf(otherChain))));
-        awaitAttempt(node, "127.0.0.21:" + nobody.getPort() + ": Connection refused");
+        awaitAttempt(node, "127.0.0.21:" + nobody.getPort() + ": " + refusalAt(nobody));
         awaitAttempt(node, "does not host this ledger");
         assertThat(node.network().attempts()).hasSize(2);
     }

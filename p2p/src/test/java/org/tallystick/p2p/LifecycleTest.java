@@ -3,6 +3,7 @@ package org.tallystick.p2p;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.netty.buffer.ByteBufUtil;
 import io.netty.util.ResourceLeakDetector;
@@ -35,10 +36,11 @@ class LifecycleTest extends TransportTestBase {
     void aPortInUseIsNamedAndNothingIsLeftBehind() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             int port = taken.getLocalPort();
+            Throwable localized = catchThrowable(() -> new ServerSocket(port, 1, taken.getInetAddress()).close());
             assertThatThrownBy(() -> start(1, NettyTransport.listen("127.0.0.1", port)))
                     .isInstanceOf(TransportException.class)
                     .hasMessageContaining("127.0.0.1:" + port)
-                    .hasMessageContaining("in use");
+                    .hasMessageContaining(localized.getMessage());
         }
         assertThat(threads()).isEmpty();
     }

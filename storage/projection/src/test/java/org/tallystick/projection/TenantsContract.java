@@ -129,11 +129,11 @@ interface TenantsContract {
         SchemaView schema = SchemaView.ofTenant(source(), "information_schema");
         try (Connection connection = schema.getConnection()) {
             connection.setAutoCommit(false);
-            try (PreparedStatement where = connection.prepareStatement("select lower(current_schema)")) {
+            try (PreparedStatement where = connection.prepareStatement("select current_schema")) {
                 connection.commit();
                 try (ResultSet row = where.executeQuery()) {
                     assertThat(row.next()).isTrue();
-                    assertThat(row.getString(1)).isEqualTo("information_schema");
+                    assertThat(row.getString(1)).isEqualToIgnoringCase("information_schema");
                 }
                 assertThat(where.getConnection()).isSameAs(connection);
             }

@@ -44,7 +44,7 @@ class HostSessionTest {
     }
 
     private HostSession open() throws IOException {
-        String command = "env 'TALLYSTICK_SCRATCH=%1$s/the host' JAVA_HOME=%1$s \"PATH=%1$s/bin:$PATH\"";
+        String command = "env 'TALLYSTICK_SCRATCH=%1$s/the host' 'JAVA_HOME=%1$s' \"PATH=%1$s/bin:$PATH\"";
         return HostSession.open(
                 command.formatted(directory),
                 new ProgramJars(classes + ":" + directory.resolve("missing")),

@@ -49,7 +49,7 @@ class LongPollTest {
                     (read, request) -> bell.thenApply(rung -> {
                         throw Operation.rejection("Cracked");
                     }));
-            String sql = "select index_name from information_schema.indexes where lower(index_name) like 'kit_index_%'";
+            String sql = "select index_name from information_schema.indexes where index_name like 'KIT_INDEX_%'";
             belfry.read(
                     CountIndexes.class,
                     Access.ANYONE,

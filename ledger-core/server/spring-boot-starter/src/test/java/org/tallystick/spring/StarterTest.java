@@ -143,23 +143,23 @@ class StarterTest {
     @Test
     @Tag("slow")
     void theProjectionHasASchemaOfItsOwnWithTheTablesThatAreNeeded() {
-        String tables = "select lower(table_name) from information_schema.tables where lower(table_schema) = ?";
+        String tables = "select table_name from information_schema.tables where table_schema = ?";
         host().withBean(Bell.class).run(context -> {
             JdbcTemplate sql = context.getBean(JdbcTemplate.class);
             awaitProjection(context);
 
-            assertThat(sql.queryForList(tables, String.class, "public")).isEmpty();
-            assertThat(sql.queryForList(tables, String.class, "tallystick"))
-                    .contains("ledger_bell_rung_events")
-                    .doesNotContain("ledger_token_balances")
+            assertThat(sql.queryForList(tables, String.class, "PUBLIC")).isEmpty();
+            assertThat(sql.queryForList(tables, String.class, "TALLYSTICK"))
+                    .contains("LEDGER_BELL_RUNG_EVENTS")
+                    .doesNotContain("LEDGER_TOKEN_BALANCES")
                     .hasSizeLessThan(15);
         });
         host().withPropertyValues("tallystick.sql.schema=", "tallystick.sql.contracts=token")
                 .run(context -> {
                     awaitProjection(context);
 
-                    assertThat(context.getBean(JdbcTemplate.class).queryForList(tables, String.class, "public"))
-                            .contains("ledger_token_balances");
+                    assertThat(context.getBean(JdbcTemplate.class).queryForList(tables, String.class, "PUBLIC"))
+                            .contains("LEDGER_TOKEN_BALANCES");
                 });
     }
 
