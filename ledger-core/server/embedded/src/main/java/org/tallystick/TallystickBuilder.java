@@ -33,6 +33,7 @@ import org.tallystick.node.internal.DevelopmentReleases;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.support.ThrottledLogger;
+import org.tallystick.support.internal.LocalPaths;
 
 /**
  * The options of a {@link Tallystick} ledger; see {@link Tallystick#builder}. All have defaults. They override the file
@@ -55,7 +56,7 @@ public final class TallystickBuilder {
     private Consumer<LedgerBuilder> nodeCustomizer = node -> {};
 
     TallystickBuilder(Path directory) {
-        this.directory = directory.toAbsolutePath().normalize();
+        this.directory = LocalPaths.absolute(directory).normalize();
     }
 
     /**

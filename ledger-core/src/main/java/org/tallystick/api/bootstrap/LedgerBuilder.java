@@ -56,6 +56,7 @@ import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.storage.WatermarkStore;
 import org.tallystick.spi.transport.Transport;
 import org.tallystick.support.Experimental;
+import org.tallystick.support.internal.LocalPaths;
 
 /**
  * Configures a node and starts it with {@link #open()}. All components except contracts must be set explicitly. Only the
@@ -146,7 +147,7 @@ public final class LedgerBuilder {
      * read-only, the store's path is used in the same way. If neither has a path, the watermark is held in memory.
      */
     public LedgerBuilder watermarks(Path directory) {
-        return watermarks(new FileWatermarkStore(directory.toAbsolutePath()));
+        return watermarks(new FileWatermarkStore(LocalPaths.absolute(directory)));
     }
 
     /** Sets a custom store for the signing watermark, instead of {@linkplain #watermarks(Path) a directory}. */

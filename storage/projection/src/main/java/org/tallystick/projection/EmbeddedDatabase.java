@@ -22,6 +22,7 @@ import org.tallystick.model.SafeText;
 import org.tallystick.support.AtomicFiles;
 import org.tallystick.support.ThrottledLogger;
 import org.tallystick.support.internal.Interrupts;
+import org.tallystick.support.internal.LocalPaths;
 
 /**
  * The embedded H2 database in a node's directory, with crash recovery. A separate class, so that H2 remains optional.
@@ -71,7 +72,7 @@ final class EmbeddedDatabase extends DataSourceView implements CrashTracker {
 
     /** Creates the subdirectory if it is missing, and repairs a crashed database. */
     static EmbeddedDatabase in(Path parent) {
-        Path own = parent.toAbsolutePath().resolve(NAME);
+        Path own = LocalPaths.absolute(parent).resolve(NAME);
         if (own.toString().contains(";")) {
             throw new IllegalArgumentException("H2 cannot use a path with ';': " + parent);
         }

@@ -45,6 +45,7 @@ final class Database implements AutoCloseable {
     private final Map<ColumnFamily, ColumnFamilyHandle> columns = new EnumMap<>(ColumnFamily.class);
     private final Map<ColumnFamily, Integer> families = new EnumMap<>(ColumnFamily.class);
     private final Path directory;
+    private final NativePath nativePath;
     private final RocksDbOptions options;
     private final RocksDbMemory memory;
     private final Cache cache;
@@ -56,6 +57,7 @@ final class Database implements AutoCloseable {
 
     private Database(Path directory, RocksDbOptions options, RocksDbMemory memory) {
         this.directory = directory;
+        this.nativePath = NativePath.of(directory);
         this.options = options;
         this.memory = memory;
         this.cache = memory.acquire();
@@ -190,7 +192,7 @@ final class Database implements AutoCloseable {
         if (memory.isShared()) {
             settings.setLogger(natives.own(new ErrorLog()));
         }
-        rocks = natives.own(opener.open(settings, directory.toString(), descriptors, handles));
+        rocks = natives.own(opener.open(settings, nativePath.name(), descriptors, handles));
         Map<String, ColumnFamilyHandle> found = new HashMap<>();
         for (int i = 0; i < handles.size(); i++) {
             ColumnFamilyHandle handle = natives.own(handles.get(i));
@@ -203,7 +205,7 @@ final class Database implements AutoCloseable {
         List<String> names = new ArrayList<>();
         if (Files.exists(directory.resolve("CURRENT"))) {
             try (Options options = new Options()) {
-                for (byte[] name : RocksDB.listColumnFamilies(options, directory.toString())) {
+                for (byte[] name : RocksDB.listColumnFamilies(options, nativePath.name())) {
                     names.add(new String(name, UTF_8));
                 }
             }
@@ -398,6 +400,7 @@ final class Database implements AutoCloseable {
         if (!closed) {
             closed = true;
             natives.close();
+            nativePath.close();
             memory.release();
         }
     }

@@ -18,6 +18,7 @@ import org.tallystick.storage.internal.DirectoryLock;
 import org.tallystick.support.AtomicFiles;
 import org.tallystick.support.Experimental;
 import org.tallystick.support.internal.Interrupts;
+import org.tallystick.support.internal.LocalPaths;
 
 /**
  * RocksDB storage backend. Stores the ledger under {@code db} and the vote journal under {@code votes} in one directory. It
@@ -48,7 +49,7 @@ public final class RocksDbStorage implements Storage {
         this.memory = memory;
         this.quota = quota;
         this.marker = marker;
-        this.directory = directory.toAbsolutePath().normalize();
+        this.directory = LocalPaths.absolute(directory).normalize();
         this.options = Objects.requireNonNull(options, "options");
     }
 
@@ -78,7 +79,7 @@ public final class RocksDbStorage implements Storage {
      *     opening the stale copy
      */
     public RocksDbStorage withMarker(Path file, Set<String> declaredLosses) {
-        StoreMarker storeMarker = new StoreMarker(file.toAbsolutePath(), Set.copyOf(declaredLosses));
+        StoreMarker storeMarker = new StoreMarker(LocalPaths.absolute(file), Set.copyOf(declaredLosses));
         return new RocksDbStorage(directory, options, Optional.of(storeMarker), memory, quota);
     }
 

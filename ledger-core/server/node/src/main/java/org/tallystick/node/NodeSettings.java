@@ -69,6 +69,7 @@ import org.tallystick.storage.attachments.FileKeyVault;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 import org.tallystick.support.AtomicFiles;
 import org.tallystick.support.Experimental;
+import org.tallystick.support.internal.LocalPaths;
 
 /**
  * Builds the components of a node from its settings.
@@ -283,13 +284,13 @@ public final class NodeSettings implements AutoCloseable {
     /** Returns a setting as an absolute path, resolved against the node's directory. */
     public Path path(Setting setting) {
         return setting.equals(Setting.DIRECTORY)
-                ? Path.of(text(setting)).toAbsolutePath().normalize()
+                ? LocalPaths.absolute(LocalPaths.parse(text(setting))).normalize()
                 : file(text(setting));
     }
 
     /** Resolves a file name against the node's directory. */
     public Path file(String name) {
-        return path(Setting.DIRECTORY).resolve(name);
+        return path(Setting.DIRECTORY).resolve(LocalPaths.parse(name));
     }
 
     /** Reads the first line of the file that a setting specifies, without caching. Rejects a world-accessible file. */

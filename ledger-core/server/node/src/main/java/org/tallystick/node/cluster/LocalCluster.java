@@ -40,6 +40,7 @@ import org.tallystick.spi.storage.KeyVault;
 import org.tallystick.storage.attachments.FileKeyVault;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 import org.tallystick.support.Experimental;
+import org.tallystick.support.internal.LocalPaths;
 
 /**
  * A local test network: the default ledger, ordinary node directories, real connections on 127.0.0.1, and the keys of all
@@ -412,7 +413,7 @@ public final class LocalCluster implements AutoCloseable {
         private Duration timeout = DEFAULT_TIMEOUT;
 
         private Builder(Path directory) {
-            this.directory = directory.toAbsolutePath();
+            this.directory = LocalPaths.absolute(directory);
         }
 
         /** Sets the number of validators, at least 1. Default: 4. */
