@@ -1,5 +1,7 @@
 package org.tallystick.api;
 
+import org.tallystick.support.Experimental;
+import org.tallystick.model.AccountId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +49,19 @@ public interface LedgerChain {
      * @throws IllegalArgumentException unless {@code 0 <= height < size}
      */
     CompletableFuture<Optional<List<Hash>>> historyPath(long height, long size);
+
+    /**
+     * Returns the highest final block, up to a height, that may contain a transaction of a sender. The blocks above it have none.
+     * To list an account's transactions, read that block, and seek again below it. The cost does not depend on the distance.
+     *
+     * <p>A node indexes the blocks that it executes, as part of their {@linkplain KeyHistory key history}. Every other block counts
+     * as a match, also one that is pruned.
+     *
+     * @param maxHeight inclusive; at least 0
+     * @return 0 if there is no such block, since the genesis has no transactions
+     */
+    @Experimental
+    CompletableFuture<Long> seekSender(AccountId sender, long maxHeight);
 
     /** Looks up a transaction in the final blocks; empty if not found. */
     CompletableFuture<Optional<SignedTransaction>> transaction(Hash transactionId);

@@ -129,6 +129,11 @@ public final class StateKeys {
                 : Optional.empty();
     }
 
+    /** Returns the common prefix of the keys of an account's lanes. The state has no such key. */
+    public static Bytes lanes(AccountId account) {
+        return new CanonicalWriter(33).u8('l').hash(account.hash()).toBytes();
+    }
+
     /** Returns the system key of a lane's next sequence number; an absent value means 0. */
     public static Bytes lane(AccountId account, int lane) {
         return new CanonicalWriter(35).u8('l').hash(account.hash()).u16(lane).toBytes();

@@ -1,5 +1,8 @@
 package org.tallystick.internal.execution;
 
+import org.tallystick.model.AccountId;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +40,7 @@ public final class Execution {
     private final BlockUsage usage;
     private final List<Receipt> receipts = new ArrayList<>();
     private final List<KeyWrite> writes = new ArrayList<>();
+    private final Set<AccountId> senders = new HashSet<>();
     private final Salts salts = new Salts();
     private StateKeys.Hasher hasher = new StateKeys.Hasher();
 
@@ -116,12 +120,20 @@ public final class Execution {
         }
 
         block.state().put(lane, AccountValidator.encodeSequence(body.sequence() + 1));
+        recordSender(body.sender());
         long writtenBytes = succeeded ? merge(callState) : 0;
         Receipt receipt = newReceipt(transaction, outcome, meter, succeeded ? context.log() : new CallLog());
         receipts.add(charge.settle(receipt, meter.usedOfBlock(), writtenBytes));
         block.state().recordWritesIn(writes, receipts.size());
         usage.add(receipt, meter, writtenBytes);
         return Optional.empty();
+    }
+
+    /** Adds a sender's first transaction in this block to the key history, which thereby indexes the blocks by sender. */
+    private void recordSender(AccountId sender) {
+        if (senders.add(sender)) {
+            writes.add(KeyWrite.of(HashedKey.of(KeyWrite.senderKey(sender), hasher), Optional.empty(), receipts.size()));
+        }
     }
 
     /** An Error such as a stack overflow may not occur on other nodes, so it must not become part of a receipt. */

@@ -1,5 +1,7 @@
 package org.tallystick.internal.execution;
 
+import org.tallystick.codec.StateKeys;
+import org.tallystick.model.AccountId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,11 @@ public record KeyWrite(Hash key, Optional<Bytes> value, int position) {
     /** Creates the write of a key that {@linkplain #hasHistory has a history}. */
     static KeyWrite of(HashedKey key, Optional<Bytes> value, int position) {
         return new KeyWrite(key.hash(), isWrittenOnce(key.key()) ? value.map(unused -> Bytes.EMPTY) : value, position);
+    }
+
+    /** Returns the key whose history lists the blocks with a transaction of an account. It never has a value. */
+    public static StateKey senderKey(AccountId sender) {
+        return new StateKey(StateKeys.LEDGER, StateKeys.lanes(sender));
     }
 
     /** Returns the writes of changes that were all made at one position. */

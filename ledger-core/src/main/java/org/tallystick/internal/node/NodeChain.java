@@ -1,5 +1,9 @@
 package org.tallystick.internal.node;
 
+import org.tallystick.internal.chain.SenderIndex;
+import org.tallystick.internal.chain.ChainView;
+import org.tallystick.model.AccountId;
+import java.util.Objects;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -61,6 +65,17 @@ final class NodeChain implements LedgerChain {
         }
         return supervisor.read(
                 node -> node.queries().read(() -> ProofGenerator.historyPath(node.chain(), height, size)));
+    }
+
+    @Override
+    public CompletableFuture<Long> seekSender(AccountId sender, long maxHeight) {
+        Objects.requireNonNull(sender, "sender");
+        Heights.require(maxHeight);
+        return supervisor.read(node -> node.queries().read(() -> {
+            try (ChainView view = node.chain().view()) {
+                return SenderIndex.seek(view, sender, maxHeight);
+            }
+        }));
     }
 
     @Override

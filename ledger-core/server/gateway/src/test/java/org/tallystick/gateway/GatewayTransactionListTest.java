@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.tallystick.fixtures.Town.FAMILY;
 import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
+import org.tallystick.contract.RecordContract;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -30,6 +31,26 @@ import tools.jackson.databind.JsonNode;
 @Tag("slow")
 class GatewayTransactionListTest extends GatewayFixture {
     private static final String BY_FAMILY = "account=" + Town.id(FAMILY);
+
+    /** Calls another contract. */
+    public static final class Scribe extends RecordContract {
+        public record Start() implements Call<Void> {}
+
+        public Scribe() {
+            super("scribe", 1);
+            voidCall(Start.class, (start, context) -> context.call(new Desk.Note()));
+        }
+    }
+
+    /** Emits no event, so only the receipt's calls show that it ran. */
+    public static final class Desk extends RecordContract {
+        public record Note() implements Call<Void> {}
+
+        public Desk() {
+            super("desk", 1);
+            voidCall(Note.class, (note, context) -> {});
+        }
+    }
 
     private Receipt send(PrivateKey sender, Call<?> call) {
         return ledger.account(sender).callForOutcome(call).join().receiptOrThrow();
@@ -84,6 +105,16 @@ class GatewayTransactionListTest extends GatewayFixture {
         assertThat(idsOf("status=REVERTED")).containsExactly(batch, reverted);
         assertThat(idsOf("status=succeeded&" + BY_FAMILY)).isEmpty();
         assertThat(idsOf("contract=token")).isEmpty();
+    }
+
+    @Test
+    void aCallBetweenContractsMatchesByItsOwnContractAndName() {
+        open(new Scribe(), new Desk());
+        Hash started = Town.call(ledger, new Scribe.Start()).transactionId();
+        addBlocks(1);
+
+        assertThat(Stream.of("contract=desk", "call=Note", "contract=desk&call=Note"))
+                .allSatisfy(query -> assertThat(idsOf(query)).containsExactly(started));
     }
 
     @Test
@@ -146,6 +177,17 @@ class GatewayTransactionListTest extends GatewayFixture {
                 .allMatch(page -> page.get("transactions").isEmpty())
                 .last()
                 .matches(page -> page.hasNonNull("firstRetained"));
+    }
+
+    @Test
+    void oneRequestFindsAnAccountsTransactionBelowMoreBlocksThanItMayRead() {
+        open();
+        Hash reverted = send(FAMILY, new Grants.Withdraw(404)).transactionId();
+        addBlocks(101);
+
+        assertThat(pagesOf(BY_FAMILY + "&limit=1")).hasSize(1);
+        assertThat(idsOf(BY_FAMILY)).containsExactly(reverted);
+        assertThat(pagesOf("account=" + Town.id(Town.FOUNDATION))).hasSize(1);
     }
 
     @Test

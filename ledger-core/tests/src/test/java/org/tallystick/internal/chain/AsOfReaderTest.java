@@ -3,6 +3,8 @@ package org.tallystick.internal.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.tallystick.model.Hash;
+import org.tallystick.model.AccountId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -114,6 +116,15 @@ class AsOfReaderTest {
             return recorded.get(height) && !blocks.get(height).writes().containsKey(key);
         }
 
+        /** No block has a transaction, so only those without a history can match. */
+        void checkSenderIndex(ChainView view) {
+            for (int height = 0; height <= head(); height++) {
+                assertThat(SenderIndex.seek(view, new AccountId(Hash.ZERO), height))
+                        .as("block %d with %s", height, retention)
+                        .isEqualTo(Math.max(0, recorded.previousClearBit(height)));
+            }
+        }
+
         /** Returns the number of reads that were undecidable. */
         int checkEveryHeightAndTime(ChainView view, HashedKey key) {
             int undecided = 0;
@@ -203,6 +214,7 @@ class AsOfReaderTest {
                     default -> run.execute(1 + random.nextInt(120));
                 }
                 try (ChainView view = run.chain.view()) {
+run.checkSenderIndex(view);
                     undecided += run.checkEveryHeightAndTime(view, key(random.nextInt(WRITE_RATES.length)));
                 }
             }

@@ -129,6 +129,26 @@ class KeyHistoryTest {
         return new Cells.Write(key, size);
     }
 
+    private long seek(int senderNumber, long maxHeight) {
+        try (ChainView view = chain.view()) {
+            return SenderIndex.seek(view, AccountCodec.idOf(MockSigner.numbered(senderNumber).publicKey()), maxHeight);
+        }
+    }
+
+    @Test
+    void theBlocksOfASenderAreFoundAlsoIfItsCallRevertsOrTheHistoryIsLost() {
+        List.of(write(1, 1), write(1, -1), write(1, 2))
+                .forEach(write -> chain.extend(execute(chain.head(), List.of(write)), CERTIFICATE));
+
+        assertThat(List.of(seek(1, Long.MAX_VALUE), seek(2, 3), seek(2, 2), seek(2, 1), seek(9, 3), seek(1, 0)))
+                .containsExactly(1L, 2L, 2L, 0L, 0L, 0L);
+
+        KeyHistoryStore.clear(store);
+        chain.extend(execute(chain.head(), List.of(write(1, 3))), CERTIFICATE);
+
+        assertThat(List.of(seek(4, 4), seek(1, 4), seek(1, 2))).containsExactly(4L, 3L, 2L);
+    }
+
     private static HashedKey hashed(long key) {
         return HashedKey.of(StateKey.of(CELLS.id(), CELLS.cells.stateKey(key)));
     }
@@ -312,7 +332,8 @@ class KeyHistoryTest {
         assertThat(page(1, cursor, 1)).isEqualTo(new KeyHistory<>(List.of(), Optional.empty(), 2));
         assertThat(firstPage(2).changes()).isEmpty();
         assertThat(firstPage(2).isTruncated()).isTrue();
-        assertThat(storage.keys(ColumnFamily.KEY_INDEX)).hasSize(1);
+        assertThat(storage.keys(ColumnFamily.KEY_INDEX)).as("the key and the sender of block 2").hasSize(2);
+        assertThat(seek(1, chain.head().height())).as("the last pruned block").isEqualTo(1);
         assertThat(storage.keys(ColumnFamily.KEY_WRITES)).hasSize((int) Retention.MIN_BLOCKS);
         assertThat(findings()).isEmpty();
     }
@@ -481,6 +502,7 @@ class KeyHistoryTest {
         addBlock(write(1, 2));
         byte[] genuine = backup(NODE_KEY);
         WriteBatch forged = new WriteBatch();
+        KeyHistoryStore.remove(store, forged, 1);
         KeyHistoryStore.put(forged, 1, List.of(new KeyWrite(hashed(1).hash(), Optional.of(Bytes.utf8("forged")), 0)));
         store.commit(forged);
         byte[] signedByAttacker = backup(PrivateKey.generate(new SecureRandom()));
@@ -518,6 +540,7 @@ class KeyHistoryTest {
     void aBackupWhoseNewestChangeIsForgedIsRejected() {
         addBlock(write(1, 1));
         WriteBatch forged = new WriteBatch();
+        KeyHistoryStore.remove(store, forged, 1);
         KeyHistoryStore.put(forged, 1, List.of(new KeyWrite(hashed(1).hash(), Optional.of(Bytes.utf8("forged")), 0)));
         store.commit(forged);
 

@@ -60,7 +60,7 @@ public final class ChainRoutes {
                         .summary("The final transactions that match all filters, the newest first")
                         .query("account", "contract", "call", "status", "after", "limit")
                         .describeParameter("account", "The id of the sender")
-                        .describeParameter("contract", "A contract that is called, also in a batch")
+                        .describeParameter("contract", "A contract that is called, also in a batch or by a contract")
                         .describeParameter("call", "The name of a call, such as Transfer")
                         .describeParameter("status", "SUCCEEDED, REPEATED, REVERTED or FAILED")
                         .respondJson(TransactionList.class, this::transactions),
@@ -115,13 +115,20 @@ public final class ChainRoutes {
         TransactionCriteria criteria = new TransactionCriteria(request.parameters(), ledger);
         TransactionFilter filter = authorizer.transactionFilter(request);
         TransactionPage page = new TransactionPage(documents, filter, criteria::matches, pageSize(request));
+        // A cursor that skips blocks would tell a reader where the sender's hidden transactions are.
+        Optional<AccountId> indexedSender = criteria.sender().filter(sender -> filter.isUnrestricted());
         ChainPosition position = startOfList(request);
-        for (int blocksRead = 0; position.seenHeight() > 0; blocksRead++) { // the genesis has no transactions
-            if (page.isFull() || blocksRead == MAX_BLOCKS_READ) {
+        for (int blocksRead = 0; ; blocksRead++) {
+            long highest = position.seenHeight();
+            long height = indexedSender
+                    .map(sender -> ledger.chain().seekSender(sender, highest).join())
+                    .orElse(highest);
+            if (height == 0) { // the genesis has no transactions
+                return new TransactionList(page.shown(), page.hidden(), Optional.empty(), Optional.empty());
+            } else if (page.isFull() || blocksRead == MAX_BLOCKS_READ) {
                 return new TransactionList(
                         page.shown(), page.hidden(), Optional.of(position.toString()), Optional.empty());
             }
-            long height = position.seenHeight();
             Optional<FinalBlock> block = ledger.chain().block(height).join();
             if (block.isEmpty()) {
                 long firstRetained = Math.max(height + 1, ledger.chain().firstRetained());
@@ -129,7 +136,6 @@ public final class ChainRoutes {
             }
             position = offerBefore(position, block.get(), page);
         }
-        return new TransactionList(page.shown(), page.hidden(), Optional.empty(), Optional.empty());
     }
 
     private ChainPosition startOfList(AuthorizedRequest request) {

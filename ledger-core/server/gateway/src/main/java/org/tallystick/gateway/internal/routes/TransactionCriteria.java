@@ -1,5 +1,6 @@
 package org.tallystick.gateway.internal.routes;
 
+import org.tallystick.model.NestedCall;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -103,7 +104,13 @@ final class TransactionCriteria {
     private boolean hasMatchingCall(Transaction body, Receipt receipt) {
         return isMatch(body.contract().name(), body.call())
                 || Stream.concat(BatchContract.partsOf(body).stream(), ApprovalsContract.partsOf(body).stream())
-                        .anyMatch(part -> isMatch(part.contract(), part.call()));
+                        .anyMatch(part -> isMatch(part.contract(), part.call()))
+                || receipt.calls().stream().anyMatch(this::isMatch);
+    }
+
+    private boolean isMatch(NestedCall nested) {
+        return contract.map(nested.contract().name()::equals).orElse(true)
+                && call.map(nested.name()::equals).orElse(true);
     }
 
     private boolean isMatch(String called, Bytes encoded) {
