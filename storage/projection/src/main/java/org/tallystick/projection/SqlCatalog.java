@@ -218,17 +218,15 @@ final class SqlCatalog {
         boolean isNew = present.isEmpty();
         create(table, isNew, missing);
         if (id.equals(DerivedRows.ATTACHMENTS)) {
-            index(table, "block_height", isNew); // for finding the latest erasures
+            index(table, List.of("block_height"), isNew); // for finding the latest erasures
         }
         Map<String, String> usable = new LinkedHashMap<>(namesIn(table));
         usable.values().removeIf(column -> !present.contains(column) && !missing.containsKey(column));
-        for (SqlColumn field : fields) {
-            String column = usable.get(field.id());
-            if (column != null && field.isIndexed()) {
-                index(table, column, missing.containsKey(column));
-            }
+        SqlTable prepared = new SqlTable(table, SqlTable.isLog(id), decoder, fields, usable);
+        for (List<String> columns : SqlIndexes.of(id, prepared)) {
+            index(table, columns, columns.stream().anyMatch(missing::containsKey));
         }
-        tables.put(id, new SqlTable(table, SqlTable.isLog(id), decoder, fields, usable));
+        tables.put(id, prepared);
     }
 
     /** Whether a column assigned to a field is missing from the table. */
@@ -270,10 +268,11 @@ final class SqlCatalog {
     }
 
     /** H2 commits a column before its index, so even an existing column may lack the index. */
-    private void index(String table, String column, boolean isNewColumn) throws SQLException {
-        String index = table + "_" + Sha256.hash(Bytes.utf8(column)).toHex().substring(0, INDEX_HASH_DIGITS);
+    private void index(String table, List<String> columns, boolean isNewColumn) throws SQLException {
+        String list = String.join(", ", columns);
+        String index = table + "_" + Sha256.hash(Bytes.utf8(list)).toHex().substring(0, INDEX_HASH_DIGITS);
         if (isNewColumn || (!sql.isPostgres() && indexesOfH2.add(index))) {
-            sql.executeOnAllRows("create index if not exists " + index + " on " + table + " (" + column + ")");
+            sql.executeOnAllRows("create index if not exists " + index + " on " + table + " (" + list + ")");
         }
     }
 

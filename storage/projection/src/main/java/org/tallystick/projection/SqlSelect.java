@@ -1,5 +1,9 @@
 package org.tallystick.projection;
 
+import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.RecordType;
+import org.tallystick.schema.FieldType;
+import java.util.HashMap;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.sql.PreparedStatement;
@@ -80,7 +84,7 @@ final class SqlSelect {
     /** Selects one extra row, to detect whether another page follows. */
     String statement(long height) {
         String rows =
-                table.name() + " where " + where(height) + " order by " + orderBy() + " limit " + (maxExamined() + 1);
+                table.name() + " where " + where(height) + " order by " + indexPrefix() + orderBy() + " limit " + (maxExamined() + 1);
         List<String> columns = new ArrayList<>(List.of("block_height"));
         order.ifPresent(key -> columns.addAll(key.columns()));
         if (table.log()) {
@@ -128,6 +132,34 @@ final class SqlSelect {
         return table.columnOf(condition.field()).isPresent();
     }
 
+    /** The values for the placeholders of the {@link #statement}. */
+    List<Object> parameters() {
+        return parameters;
+    }
+
+    /**
+     * H2 reads an index in order only if the query sorts by its first column too. Returns that column with a comma, if a filter
+     * gives it a single value, so that sorting by it changes nothing.
+     */
+    private String indexPrefix() {
+        String id = new SqlTable.Source(selection.contract().name(), selection.name()).id();
+        List<String> sorted = new ArrayList<>(order.map(SqlSortKey::columns).orElse(List.of()));
+        sorted.add("row_key");
+        for (List<String> index : SqlIndexes.of(id, table)) {
+            if (index.subList(1, index.size()).equals(sorted) && hasOneValue(index.get(0))) {
+                return index.get(0) + (selection.descending() ? " desc, " : ", ");
+            }
+        }
+        return "";
+    }
+
+    private boolean hasOneValue(String column) {
+        return selection.where().stream()
+                .filter(filter -> filter.comparison() == Comparison.EQ)
+                .map(filter -> table.fieldsAt(filter.field()))
+                .anyMatch(fields -> fields.size() == 1 && table.columnOf(fields.get(0)).equals(Optional.of(column)));
+    }
+
     /** Ties are broken by key. */
     private String orderBy() {
         String direction = selection.descending() ? " desc" : "";
@@ -139,10 +171,23 @@ final class SqlSelect {
 
     /** Nulls sort highest, as in PostgreSQL's indexes. In H2's they sort lowest, so this clause makes it sort all rows. */
     private String nullOrder(SqlColumn field) {
-        if (field.isAlwaysPresent()) {
+        if (isAlwaysPresent(field)) {
             return "";
         }
         return selection.descending() ? " nulls first" : " nulls last";
+    }
+
+    /** Whether every row is known to have the field. A value's record is not, since an upgrade can have added the field. */
+    private boolean isAlwaysPresent(SqlColumn field) {
+        if (table.log() || table.decoder().isEmpty()) {
+            return field.isAlwaysPresent();
+        }
+        ContractSchema.Table declared = table.decoder().get().table(selection.name());
+        Map<String, FieldType> types = new HashMap<>(Map.of("key", declared.key(), "value", declared.value()));
+        if (declared.key() instanceof RecordType record) {
+            record.fields().forEach(part -> types.put("key." + part.name(), part.type()));
+        }
+        return field.isAlwaysPresent() || field.type().equals(types.get(field.path()));
     }
 
     private int maxExamined() {
@@ -239,7 +284,7 @@ final class SqlSelect {
         String laterValue = expression(new Condition(field, descending ? Comparison.LT : Comparison.GT, last), column);
         String noEarlierValue =
                 expression(new Condition(field, descending ? Comparison.LE : Comparison.GE, last), column);
-        boolean absentFollow = !descending && !field.isAlwaysPresent();
+        boolean absentFollow = !descending && !isAlwaysPresent(field);
         String orAbsent = absentFollow ? " or " + column + " is null" : "";
         return "((" + laterKey + " or " + laterValue + ") and " + noEarlierValue + orAbsent + ")";
     }
