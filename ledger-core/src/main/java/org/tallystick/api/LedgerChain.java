@@ -1,12 +1,12 @@
 package org.tallystick.api;
 
-import org.tallystick.support.Experimental;
-import org.tallystick.model.AccountId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SignedTransaction;
+import org.tallystick.support.Experimental;
 
 /**
  * Read access to a node's final blocks and transactions; see {@link Ledger#chain()}. Thread-safe and non-blocking. After the

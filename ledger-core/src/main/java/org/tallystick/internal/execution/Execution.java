@@ -1,19 +1,19 @@
 package org.tallystick.internal.execution;
 
-import org.tallystick.model.AccountId;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.internal.codec.EncodedReceipts;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.ChargingPolicy.Charge;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Outcome;
@@ -132,7 +132,8 @@ public final class Execution {
     /** Adds a sender's first transaction in this block to the key history, which thereby indexes the blocks by sender. */
     private void recordSender(AccountId sender) {
         if (senders.add(sender)) {
-            writes.add(KeyWrite.of(HashedKey.of(KeyWrite.senderKey(sender), hasher), Optional.empty(), receipts.size()));
+            writes.add(
+                    KeyWrite.of(HashedKey.of(KeyWrite.senderKey(sender), hasher), Optional.empty(), receipts.size()));
         }
     }
 

@@ -1,14 +1,14 @@
 package org.tallystick.internal.execution;
 
-import org.tallystick.codec.StateKeys;
-import org.tallystick.model.AccountId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.store.LogContract;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

@@ -1,10 +1,7 @@
 package org.tallystick.internal.node;
 
-import org.tallystick.internal.chain.SenderIndex;
-import org.tallystick.internal.chain.ChainView;
-import org.tallystick.model.AccountId;
-import java.util.Objects;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.BlockListener;
@@ -14,7 +11,10 @@ import org.tallystick.api.LedgerChain;
 import org.tallystick.api.Subscription;
 import org.tallystick.api.TransactionStatus;
 import org.tallystick.internal.chain.ChainReader;
+import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.ProofGenerator;
+import org.tallystick.internal.chain.SenderIndex;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SignedTransaction;
 

@@ -33,7 +33,9 @@ final class SqlIndexes {
             } else if (paths.indexOf(field.path()) == 0) {
                 List<String> columns = new ArrayList<>();
                 for (String path : paths) {
-                    table.fields().stream().filter(other -> other.path().equals(path)).forEach(other -> table.columnOf(other).ifPresent(columns::add));
+                    table.fields().stream()
+                            .filter(other -> other.path().equals(path))
+                            .forEach(other -> table.columnOf(other).ifPresent(columns::add));
                 }
                 columns.add(ROW_KEY);
                 indexes.add(columns);

@@ -1,9 +1,5 @@
 package org.tallystick.projection;
 
-import org.tallystick.schema.ContractSchema;
-import org.tallystick.schema.RecordType;
-import org.tallystick.schema.FieldType;
-import java.util.HashMap;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.sql.PreparedStatement;
@@ -12,6 +8,7 @@ import java.sql.SQLException;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,6 +24,9 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.FieldType;
+import org.tallystick.schema.RecordType;
 
 /**
  * Reads one page with keyset pagination, so concurrent inserts and deletes do not shift it. Text is compared by its UTF-8
@@ -83,8 +83,8 @@ final class SqlSelect {
 
     /** Selects one extra row, to detect whether another page follows. */
     String statement(long height) {
-        String rows =
-                table.name() + " where " + where(height) + " order by " + indexPrefix() + orderBy() + " limit " + (maxExamined() + 1);
+        String rows = table.name() + " where " + where(height) + " order by " + indexPrefix() + orderBy() + " limit "
+                + (maxExamined() + 1);
         List<String> columns = new ArrayList<>(List.of("block_height"));
         order.ifPresent(key -> columns.addAll(key.columns()));
         if (table.log()) {
@@ -157,7 +157,8 @@ final class SqlSelect {
         return selection.where().stream()
                 .filter(filter -> filter.comparison() == Comparison.EQ)
                 .map(filter -> table.fieldsAt(filter.field()))
-                .anyMatch(fields -> fields.size() == 1 && table.columnOf(fields.get(0)).equals(Optional.of(column)));
+                .anyMatch(fields ->
+                        fields.size() == 1 && table.columnOf(fields.get(0)).equals(Optional.of(column)));
     }
 
     /** Ties are broken by key. */

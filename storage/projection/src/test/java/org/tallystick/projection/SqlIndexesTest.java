@@ -31,7 +31,8 @@ class SqlIndexesTest {
     @BeforeEach
     void fill(TestInfo test) throws SQLException {
         sql = new SqlSession(InMemoryH2.of(test).getConnection(), "ledger_", InMemoryH2.TIMEOUT_MS);
-        tables = SqlCatalog.prepare(sql, List.of(new SchemaDecoder(new TokenContract().codec().schema())));
+        tables = SqlCatalog.prepare(
+                sql, List.of(new SchemaDecoder(new TokenContract().codec().schema())));
         String common = "'" + COMMON + "', ";
         insert("balances", "asset, account, amount", common + ID + ", mod(x, 3)");
         insert("assets", "id, symbol", ID + ", concat('S', x)");
@@ -73,7 +74,10 @@ class SqlIndexesTest {
         SqlSelect select = new SqlSelect(sql, tables.get("token/" + name), selection);
 
         String statement = select.statement(1);
-        String plan = sql.query("explain analyze " + statement, row -> row.getString(1), select.parameters().toArray())
+        String plan = sql.query(
+                        "explain analyze " + statement,
+                        row -> row.getString(1),
+                        select.parameters().toArray())
                 .get(0);
 
         assertThat(Pattern.compile("scanCount: (\\d+)").matcher(plan).results())

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.tallystick.fixtures.Town.FAMILY;
 import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
-import org.tallystick.contract.RecordContract;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,6 +18,7 @@ import org.tallystick.api.Retention;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.fixtures.Grants;

@@ -3,8 +3,6 @@ package org.tallystick.internal.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.tallystick.model.Hash;
-import org.tallystick.model.AccountId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -28,9 +26,11 @@ import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.trie.TriePrefix;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.testkit.node.ChainWorkload;
 import org.tallystick.testkit.store.InMemoryStorage;
@@ -214,7 +214,7 @@ class AsOfReaderTest {
                     default -> run.execute(1 + random.nextInt(120));
                 }
                 try (ChainView view = run.chain.view()) {
-run.checkSenderIndex(view);
+                    run.checkSenderIndex(view);
                     undecided += run.checkEveryHeightAndTime(view, key(random.nextInt(WRITE_RATES.length)));
                 }
             }

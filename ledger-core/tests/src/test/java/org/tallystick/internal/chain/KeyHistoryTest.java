@@ -131,7 +131,8 @@ class KeyHistoryTest {
 
     private long seek(int senderNumber, long maxHeight) {
         try (ChainView view = chain.view()) {
-            return SenderIndex.seek(view, AccountCodec.idOf(MockSigner.numbered(senderNumber).publicKey()), maxHeight);
+            return SenderIndex.seek(
+                    view, AccountCodec.idOf(MockSigner.numbered(senderNumber).publicKey()), maxHeight);
         }
     }
 
@@ -332,7 +333,9 @@ class KeyHistoryTest {
         assertThat(page(1, cursor, 1)).isEqualTo(new KeyHistory<>(List.of(), Optional.empty(), 2));
         assertThat(firstPage(2).changes()).isEmpty();
         assertThat(firstPage(2).isTruncated()).isTrue();
-        assertThat(storage.keys(ColumnFamily.KEY_INDEX)).as("the key and the sender of block 2").hasSize(2);
+        assertThat(storage.keys(ColumnFamily.KEY_INDEX))
+                .as("the key and the sender of block 2")
+                .hasSize(2);
         assertThat(seek(1, chain.head().height())).as("the last pruned block").isEqualTo(1);
         assertThat(storage.keys(ColumnFamily.KEY_WRITES)).hasSize((int) Retention.MIN_BLOCKS);
         assertThat(findings()).isEmpty();

@@ -1,6 +1,5 @@
 package org.tallystick.gateway.internal.routes;
 
-import org.tallystick.model.NestedCall;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +15,7 @@ import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.NestedCall;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.Transaction;
 import org.tallystick.schema.decoder.SchemaDecoder;
