@@ -68,7 +68,11 @@ public final class Bytes implements Comparable<Bytes> {
      * @throws IllegalArgumentException if the string has an odd length or a non-hex character
      */
     public static Bytes fromHex(String hex) {
-        return wrap(HexFormat.of().parseHex(hex));
+        try {
+            return wrap(HexFormat.of().parseHex(hex));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("expected bytes as pairs of hexadecimal digits", e);
+        }
     }
 
     /** The number of bytes. */

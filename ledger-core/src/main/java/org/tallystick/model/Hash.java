@@ -64,7 +64,11 @@ public final class Hash implements Comparable<Hash> {
      * @throws IllegalArgumentException for any other input
      */
     public static Hash fromHex(String hex) {
-        return of(HexFormat.of().parseHex(hex));
+        try {
+            return of(HexFormat.of().parseHex(hex));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("expected an id of 64 hexadecimal digits", e);
+        }
     }
 
     /** Returns a copy of the 32 bytes. */

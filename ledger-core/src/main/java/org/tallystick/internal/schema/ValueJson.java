@@ -146,8 +146,8 @@ public final class ValueJson {
                 case DURATION -> TimeFields.parseDuration(text);
                 case DECIMAL -> Decimal.parse(text);
                 case UUID -> parseUuid(text);
-                case HASH -> parseId(text);
-                case ACCOUNT -> new AccountId(parseId(text));
+                case HASH -> Hash.fromHex(text);
+                case ACCOUNT -> AccountId.fromHex(text);
                 case KEY -> PublicKey.parse(text);
                 case SIGNATURE -> parseSignature(text);
                 case BOOLEAN, NOTHING -> parseBoolean(text);
@@ -195,14 +195,6 @@ public final class ValueJson {
             throw new IllegalArgumentException("expected a UUID such as 123e4567-e89b-42d3-a456-426614174000");
         }
         return UUID.fromString(text);
-    }
-
-    private static Hash parseId(String text) {
-        try {
-            return Hash.fromHex(text);
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("expected an id of 64 hexadecimal digits", e);
-        }
     }
 
     private static long parseLong(String text) {
