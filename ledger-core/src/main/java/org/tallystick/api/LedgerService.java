@@ -28,6 +28,15 @@ public interface LedgerService extends AutoCloseable {
     }
 
     /**
+     * Returns the remedy that the node reports for a finding. A host overrides this to name its own commands in place of those of
+     * the CLI. Called frequently from any thread. Must not block, throw, or query the node's health.
+     */
+    @Experimental
+    default String remedy(Health.Finding finding) {
+        return finding.remedy();
+    }
+
+    /**
      * Returns the service's metrics for {@link Metrics#series()}, grouped by family. Called from any thread, even before
      * {@link #start}. Must not block, throw, or query the node's metrics.
      */

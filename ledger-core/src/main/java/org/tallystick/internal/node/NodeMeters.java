@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerAttachments;
 import org.tallystick.api.Metrics;
@@ -94,12 +95,13 @@ final class NodeMeters {
             Ledger ledger,
             ConsensusEngine engine,
             Diagnostician diagnostician,
+            Health health,
             List<Metrics.Series> services) {
         BlockState head = node.chain().head();
         ValidatorSet validators = head.epochInfo().config().validators();
         List<QuotaUse> quotas = quotas(head);
         return new NodeMetrics(
-                diagnostician.health(),
+                health,
                 head.ref(),
                 validators.epoch(),
                 node.health().driver().status().view(),

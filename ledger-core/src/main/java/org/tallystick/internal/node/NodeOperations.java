@@ -17,6 +17,7 @@ import org.tallystick.api.PruneResult;
 import org.tallystick.api.RepairReport;
 import org.tallystick.api.Retention;
 import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.diagnosis.Diagnostician;
 import org.tallystick.internal.tenant.TenantMemory;
 import org.tallystick.proof.ForkEvidence;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -45,9 +46,16 @@ final class NodeOperations implements LedgerOperations {
         List<Metrics.Series> series = new ArrayList<>(supervisor.serviceMetrics());
 
         supervisor.runtimes().tenant().map(TenantMemory::metrics).ifPresent(series::addAll);
+        Diagnostician diagnosis = supervisor.diagnose();
         return supervisor
                 .meters()
-                .read(supervisor.node(), ledger, supervisor.engine(), supervisor.diagnose(), List.copyOf(series));
+                .read(
+                        supervisor.node(),
+                        ledger,
+                        supervisor.engine(),
+                        diagnosis,
+                        supervisor.healthFrom(diagnosis),
+                        List.copyOf(series));
     }
 
     @Override

@@ -530,7 +530,31 @@ public final class NodeSupervisor {
     }
 
     Health health() {
-        return diagnose().health();
+        return healthFrom(diagnose());
+    }
+
+    /** Returns a diagnosis with the remedies as the services word them. */
+    Health healthFrom(Diagnostician diagnostician) {
+        Health health = diagnostician.health();
+        return Health.of(
+                health.state(), health.findings().stream().map(this::reword).toList());
+    }
+
+    private Finding reword(Finding original) {
+        Finding finding = original;
+        for (LedgerService service : services) {
+            String remedy = service.remedy(finding);
+            if (!remedy.equals(finding.remedy())) {
+                finding = Finding.of(
+                        finding.cause(),
+                        finding.peer(),
+                        finding.text(),
+                        remedy,
+                        finding.needsAttention(),
+                        finding.details());
+            }
+        }
+        return finding;
     }
 
     Diagnostician diagnose() {
