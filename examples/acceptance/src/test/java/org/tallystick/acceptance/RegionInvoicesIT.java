@@ -119,10 +119,10 @@ class RegionInvoicesIT extends TownBrowser {
     private void checkAsAThirdParty(Path proof, InvoiceId id) throws IOException {
         StringWriter report = new StringWriter();
         assertThat(checkProof(proof, report)).as("%s", report).isZero();
-        assertThat(report.toString())
-                .contains("year=" + id.year() + ", number=" + id.number(), "net=328329", "gross=397278", "state=SIGNED")
+        assertThat(report.toString().replace("\"", ""))
+                .contains("year:" + id.year() + ",number:" + id.number(), "net:328329", "gross:397278", "state:SIGNED")
                 .contains(new InvoiceDesk(client).show(id).document().seller().iban())
-                .contains("approver=Signoff", "decider=Signoff")
+                .contains("approver:{key:", "decider:{key:")
                 .doesNotContain("Kuipers", "Molenaar", TITLE);
 
         Files.write(proof, withHigherTotal(Files.readAllBytes(proof)));

@@ -90,7 +90,7 @@ class TutorialsIT extends InBrowser {
         environment.put("MAVEN_OPTS", FAST_START + " -Dmaven.repo.local=" + repository.directory());
 
         try (Walkthrough tutorial = new Walkthrough(CodeBlock.allIn(document), directory, environment, scratch)) {
-            tutorial.followUntil("CARRIER=");
+            tutorial.followUntil("transports Dispatch");
             Path network = tutorial.directory().resolve("net");
             tutorial.substitute("127.0.0.1:8642", gatewayOf(network.resolve("node3")));
             tutorial.followUntil("mkdir inspector");

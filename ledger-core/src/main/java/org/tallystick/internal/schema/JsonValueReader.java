@@ -18,41 +18,63 @@ import org.tallystick.schema.RecordValue;
 public final class JsonValueReader {
     private JsonValueReader() {}
 
+    /** Parses the scalars in a value, for a caller that accepts more notations than {@link ValueJson#parse}. */
+    public interface ScalarParser {
+        /**
+         * Parses the text of a scalar.
+         *
+         * @throws IllegalArgumentException if it is not a value of this type
+         */
+        Object parse(FieldType type, String text);
+
+        /** Returns the parser for the scalars in a field of a record. */
+        default ScalarParser forField(RecordType owner, RecordType.Field field) {
+            return this;
+        }
+    }
+
     /** Reads a value. Lengths and duplicates are checked later, during encoding, which also sorts sets and maps. */
     public static Object read(FieldType type, JsonNode json) throws MalformedException {
+        return read(type, json, ValueJson::parse);
+    }
+
+    /** Like {@link #read(FieldType, JsonNode)}, with another notation for scalars. */
+    public static Object read(FieldType type, JsonNode json, ScalarParser scalars) throws MalformedException {
         if (type instanceof RecordType record) {
-            return record(record, json);
+            return record(record, json, scalars);
         } else if (type instanceof FieldType.Variant variant) {
-            return record(optionNamedIn(json, variant), json);
+            return record(optionNamedIn(json, variant), json, scalars);
         } else if (type instanceof FieldType.Maybe maybe) {
-            return json.isNull() ? Optional.empty() : Optional.of(read(maybe.of(), json));
+            return json.isNull() ? Optional.empty() : Optional.of(read(maybe.of(), json, scalars));
         } else if (type instanceof FieldType.Sequence list) {
-            return items(list.of(), json.list(list.maxItems()));
+            return items(list.of(), json.list(list.maxItems()), scalars);
         } else if (type instanceof FieldType.SetOf set) {
-            return new UncheckedSet<>(items(set.of(), json.list(set.maxItems())));
+            return new UncheckedSet<>(items(set.of(), json.list(set.maxItems()), scalars));
         } else if (type instanceof FieldType.MapOf map) {
-            return map(map, json);
+            return map(map, json, scalars);
         }
         boolean isUnquoted =
                 type instanceof FieldType.Basic && (json.value() instanceof Long || json.value() instanceof Boolean);
-        return json.create(() -> ValueJson.parse(type, isUnquoted ? json.value().toString() : json.text()));
+        return json.create(() -> scalars.parse(type, isUnquoted ? json.value().toString() : json.text()));
     }
 
-    private static List<Object> items(FieldType type, List<JsonNode> nodes) throws MalformedException {
+    private static List<Object> items(FieldType type, List<JsonNode> nodes, ScalarParser scalars)
+            throws MalformedException {
         List<Object> items = new ArrayList<>();
         for (JsonNode item : nodes) {
-            items.add(read(type, item));
+            items.add(read(type, item, scalars));
         }
         return items;
     }
 
     /** Any map may be given as a list of entries. */
-    private static Map<Object, Object> map(FieldType.MapOf type, JsonNode json) throws MalformedException {
+    private static Map<Object, Object> map(FieldType.MapOf type, JsonNode json, ScalarParser scalars)
+            throws MalformedException {
         List<Map.Entry<Object, Object>> entries = new ArrayList<>();
         if (type.hasScalarKeys() && !(json.value() instanceof List)) {
             for (Map.Entry<String, JsonNode> member : json.members().entrySet()) {
-                Object key = member.getValue().create(() -> ValueJson.parse(type.key(), member.getKey()));
-                entries.add(Map.entry(key, read(type.value(), member.getValue())));
+                Object key = member.getValue().create(() -> scalars.parse(type.key(), member.getKey()));
+                entries.add(Map.entry(key, read(type.value(), member.getValue(), scalars)));
             }
         } else {
             RecordType entryType = new RecordType(
@@ -61,7 +83,7 @@ public final class JsonValueReader {
                             new RecordType.Field(ValueJson.KEY, type.key(), false, Optional.empty()),
                             new RecordType.Field(ValueJson.VALUE, type.value(), false, Optional.empty())));
             for (JsonNode item : json.list(type.maxItems())) {
-                List<Object> keyAndValue = record(entryType, item).values();
+                List<Object> keyAndValue = record(entryType, item, scalars).values();
                 entries.add(Map.entry(keyAndValue.get(0), keyAndValue.get(1)));
             }
         }
@@ -107,7 +129,7 @@ public final class JsonValueReader {
                 + variant.options().stream().map(RecordType::name).toList());
     }
 
-    private static RecordValue record(RecordType type, JsonNode json) throws MalformedException {
+    private static RecordValue record(RecordType type, JsonNode json, ScalarParser scalars) throws MalformedException {
         List<String> names = type.fields().stream().map(RecordType.Field::name).toList();
         for (Map.Entry<String, JsonNode> member : json.members().entrySet()) {
             if (!names.contains(member.getKey()) && !member.getKey().equals(ValueJson.TYPE)) {
@@ -120,7 +142,7 @@ public final class JsonValueReader {
             if (member == null && !(field.type() instanceof FieldType.Maybe)) {
                 throw json.error(field.name() + " is missing; " + type.name() + " has the fields " + names);
             }
-            values.add(member == null ? Optional.empty() : read(field.type(), member));
+            values.add(member == null ? Optional.empty() : read(field.type(), member, scalars.forField(type, field)));
         }
         return new RecordValue(type, values);
     }

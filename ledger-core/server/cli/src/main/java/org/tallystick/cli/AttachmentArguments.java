@@ -42,13 +42,18 @@ final class AttachmentArguments {
             List.of());
 
     private final ContractSchema schema;
+    private final AccountNames accounts;
     private final Function<String, Path> files;
     private final Function<DepositDraft, Deposit> depositor;
     private final Map<String, String> given = new LinkedHashMap<>();
 
     private AttachmentArguments(
-            ContractSchema schema, Function<String, Path> files, Function<DepositDraft, Deposit> depositor) {
+            ContractSchema schema,
+            AccountNames accounts,
+            Function<String, Path> files,
+            Function<DepositDraft, Deposit> depositor) {
         this.schema = schema;
+        this.accounts = accounts;
         this.files = files;
         this.depositor = depositor;
     }
@@ -75,7 +80,7 @@ final class AttachmentArguments {
         if (call.isEmpty() || schema.personal().isEmpty()) {
             return args;
         }
-        AttachmentArguments rewriter = new AttachmentArguments(schema, files, depositor);
+        AttachmentArguments rewriter = new AttachmentArguments(schema, node.accounts(), files, depositor);
         for (int i = 2; i < args.size(); i++) {
             String[] pathAndValue = args.get(i).split("=", 2);
             if (pathAndValue.length < 2 || rewriter.given.put(pathAndValue[0], pathAndValue[1]) != null) {
@@ -134,7 +139,7 @@ final class AttachmentArguments {
                 record.type().name(),
                 record.retentionClass(),
                 fields,
-                take(path + "._about").map(AccountId::fromHex),
+                take(path + "._about").map(accounts::parse),
                 take(path + "._keptFor"),
                 take(path + "._replacing").map(Hash::fromHex),
                 Hash.ZERO);
@@ -145,13 +150,22 @@ final class AttachmentArguments {
         if (text.isEmpty()) {
             return PersonalParts.absent(field);
         } else if (!record.isBlob(field.name())) {
-            return PersonalParts.ofText(field, Bytes.utf8(text.get()));
+            return PersonalParts.ofText(field, Bytes.utf8(withAccountId(field, text.get())));
         }
         Path file = files.apply(text.get());
         if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
             throw new MalformedException(field.name() + ": expected a regular file that the node can read");
         }
         return new Part(field.name(), true, () -> Files.newInputStream(file));
+    }
+
+    private String withAccountId(RecordType.Field field, String text) throws MalformedException {
+        FieldType type = field.type() instanceof FieldType.Maybe maybe ? maybe.of() : field.type();
+        try {
+            return type == FieldType.Basic.ACCOUNT ? accounts.parse(text).toString() : text;
+        } catch (IllegalArgumentException e) {
+            throw new MalformedException(field.name() + ": expected an account's id or its unique name", e);
+        }
     }
 
     private static Object toJson(Deposit deposit) {

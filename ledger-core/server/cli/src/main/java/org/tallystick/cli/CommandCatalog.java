@@ -43,6 +43,7 @@ final class CommandCatalog {
                     "Use the ledger",
                     ContractCommands.CallCommand.class,
                     ContractCommands.QueryCommand.class,
+                    ShowCommands.class,
                     LogCommands.class,
                     KeyValueCommands.class,
                     HistoryCommand.class,

@@ -19,9 +19,11 @@ import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Deposit;
 import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.contract.PersonalParts;
 import org.tallystick.internal.schema.JsonValueReader;
+import org.tallystick.internal.schema.JsonValueReader.ScalarParser;
 import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -37,12 +39,12 @@ import picocli.CommandLine.Parameters;
 
 /** The {@code call} and {@code query} commands, which parse their arguments using the contract's on-chain schema. */
 final class ContractCommands {
-    /** Precedes a contract's name where its account is meant. */
-    static final String CONTRACT_PREFIX = "contract:";
-
     private static final String PARAM_LABEL = "CONTRACT NAME FIELD=VALUE...";
     private static final String HELP =
-            "Nested fields as a.b=1, lists, sets and maps as JSON, tokens as 12.50, the account of a contract as contract:NAME, no limit as unlimited. Omit trailing arguments to list the choices.";
+            "Nested fields as a.b=1, lists, sets and maps as JSON, accounts and assets by name or id, tokens as 12.50, bytes as text:TEXT or hex:HEX, no limit as unlimited. Omit trailing arguments to list the choices.";
+
+    /** The path of a transfer's memo, which may be omitted. Other bytes may not, since empty ones can have a meaning. */
+    private static final String MEMO = ".memo";
 
     /** Matches an entire result or an entire JSON value. */
     private static final Pattern MAX_LONG_PATTERN = Pattern.compile("(?<=^|\")" + Long.MAX_VALUE + "(?=$|\")");
@@ -60,15 +62,18 @@ final class ContractCommands {
                 RunningNode node,
                 List<String> args,
                 Function<ContractSchema, List<ContractSchema.Operation>> kind,
-                TokenAmounts amounts)
+                ValueParser values)
                 throws MalformedException {
             SchemaDecoder decoder = node.decoder(args.isEmpty() ? "" : args.get(0));
             String name = args.size() > 1 ? args.get(1) : "";
             ContractSchema.Operation operation = operationNamed(name, decoder.schema(), kind.apply(decoder.schema()));
             Map<String, String> given = fieldsByPath(args.subList(2, args.size()));
+            if (operation.type().fields().stream().anyMatch(field -> isMemo(decoder.schema(), "." + field.name()))) {
+                given.putIfAbsent(MEMO, "");
+            }
             try {
-                amounts.toUnits(decoder.schema().contract(), operation.type(), given);
-                RecordValue value = (RecordValue) take("", operation.type(), given);
+                values.toUnits(decoder.schema().contract(), operation.type(), given);
+                RecordValue value = (RecordValue) take("", operation.type(), given, values);
                 if (!given.isEmpty()) {
                     throw new IllegalArgumentException(
                             "there is no field " + fieldName(Collections.min(given.keySet())));
@@ -92,19 +97,19 @@ final class ContractCommands {
         }
 
         /** Formats a result as text, with one line per list item. */
-        String formatResult(Bytes bytes, TokenAmounts amounts) throws MalformedException {
+        String formatResult(Bytes bytes, ValuePrinter printer) throws MalformedException {
             Object shown =
-                    ValueJson.write(operation.answer(), amounts.shown(contract(), value, decoder.answer(value, bytes)));
+                    ValueJson.write(operation.answer(), printer.shown(contract(), value, decoder.answer(value, bytes)));
             return MAX_LONG_PATTERN.matcher(asText(shown)).replaceAll(ValueJson.UNLIMITED);
         }
     }
 
     /** Parses and encodes the key of a table: {@code FIELD=VALUE...} for a record, and otherwise one plain argument. */
-    static Bytes parseKey(SchemaDecoder decoder, ContractSchema.Table table, List<String> args) {
+    static Bytes parseKey(SchemaDecoder decoder, ContractSchema.Table table, List<String> args, ValueParser values) {
         try {
             if (table.key() instanceof RecordType record) {
                 Map<String, String> given = fieldsByPath(args);
-                Object key = take("", record, given);
+                Object key = take("", record, given, values);
                 if (!given.isEmpty()) {
                     throw new IllegalArgumentException(
                             "there is no field " + fieldName(Collections.min(given.keySet())));
@@ -115,9 +120,12 @@ final class ContractCommands {
             if (args.size() != (hasKey ? 1 : 0)) {
                 throw new IllegalArgumentException(hasKey ? "expected one key" : "a single value has no key");
             }
+            boolean isAsset = decoder.schema().contract().equals(TokenContract.ID); // its only key that is a hash
+            ScalarParser scalars = isAsset ? values.forAssets() : values;
             return hasKey
                     ? decoder.encodeKey(
-                            table.name(), take(".key", table.key(), new TreeMap<>(Map.of(".key", args.get(0)))))
+                            table.name(),
+                            take(".key", table.key(), new TreeMap<>(Map.of(".key", args.get(0))), scalars))
                     : Bytes.EMPTY;
         } catch (IllegalArgumentException | MalformedException e) {
             throw Exit.USAGE.because(e.getMessage() + "; write " + usage(decoder.schema(), table));
@@ -129,7 +137,7 @@ final class ContractCommands {
         if (table.key() instanceof RecordType) {
             return table.name() + usage(schema, "", table.key());
         }
-        return table.name() + (table.key() == FieldType.Basic.NOTHING ? "" : " " + placeholder(table.key()));
+        return table.name() + (table.key() == FieldType.Basic.NOTHING ? "" : " " + argumentPlaceholder(table.key()));
     }
 
     /** Splits the arguments into calls or changes at each standalone {@code +}. */
@@ -182,33 +190,34 @@ final class ContractCommands {
     }
 
     /** Builds the value at a path and removes the consumed entries from {@code given}. */
-    private static Object take(String path, FieldType type, Map<String, String> given) throws MalformedException {
+    private static Object take(String path, FieldType type, Map<String, String> given, ScalarParser scalars)
+            throws MalformedException {
         if (type instanceof FieldType.Maybe maybe) {
             boolean isGiven = given.keySet().stream().anyMatch(key -> key.equals(path) || key.startsWith(path + "."));
-            return isGiven ? Optional.of(take(path, maybe.of(), given)) : Optional.empty();
+            return isGiven ? Optional.of(take(path, maybe.of(), given, scalars)) : Optional.empty();
         }
         String text = given.remove(path);
         if (text == null && type instanceof RecordType record) {
             List<Object> values = new ArrayList<>();
             for (RecordType.Field field : record.fields()) {
-                values.add(take(path + "." + field.name(), field.type(), given));
+                values.add(take(path + "." + field.name(), field.type(), given, scalars.forField(record, field)));
             }
             return new RecordValue(record, values);
         } else if (text == null) {
             throw new IllegalArgumentException(fieldName(path) + " is missing");
         }
         try {
-            if (type == FieldType.Basic.ACCOUNT && text.startsWith(CONTRACT_PREFIX)) {
-                return new ContractId(text.substring(CONTRACT_PREFIX.length())).account();
-            }
+            ValueParser.requireNotation(type, text);
             return PersonalParts.isComposite(type)
-                    ? JsonValueReader.read(type, JsonText.parse(text))
-                    : ValueJson.parse(type, text);
-        } catch (IllegalArgumentException e) {
-            boolean isMalformedId = type == FieldType.Basic.ACCOUNT && !text.startsWith(CONTRACT_PREFIX);
-            String alternative = isMalformedId ? ", or " + CONTRACT_PREFIX + "NAME" : "";
-            throw new IllegalArgumentException(fieldName(path) + ": " + e.getMessage() + alternative, e);
+                    ? JsonValueReader.read(type, JsonText.parse(text), scalars)
+                    : scalars.parse(type, text);
+        } catch (IllegalArgumentException | MalformedException e) {
+            throw new IllegalArgumentException(fieldName(path) + ": " + e.getMessage(), e);
         }
+    }
+
+    private static boolean isMemo(ContractSchema schema, String path) {
+        return schema.contract().equals(TokenContract.ID) && path.equals(MEMO);
     }
 
     private static String usage(ContractSchema schema, ContractSchema.Operation operation) {
@@ -228,7 +237,12 @@ final class ContractCommands {
         } else if (type instanceof FieldType.Maybe maybe) {
             return " [" + usage(schema, path, maybe.of()).strip() + "]";
         }
-        return " " + fieldName(path) + "=" + placeholder(type);
+        String argument = fieldName(path) + "=" + argumentPlaceholder(type);
+        return " " + (isMemo(schema, path) ? "[" + argument + "]" : argument);
+    }
+
+    private static String argumentPlaceholder(FieldType type) {
+        return type instanceof FieldType.Data ? "text:TEXT|hex:HEX" : placeholder(type);
     }
 
     static String placeholder(FieldType type) {
@@ -281,15 +295,15 @@ final class ContractCommands {
 
         @Override
         public Reply run(RunningNode node) throws MalformedException {
-            TokenAmounts amounts =
-                    new TokenAmounts(node.ledger(), () -> signing.at(node).id());
+            ValueParser values =
+                    new ValueParser(node, () -> Optional.of(signing.at(node).id()));
             for (List<String> callArgs : splitAtPlus(args)) {
                 // validate all calls before depositing anything
-                parseCall(node, callArgs, amounts, draft -> AttachmentArguments.PLACEHOLDER);
+                parseCall(node, callArgs, values, draft -> AttachmentArguments.PLACEHOLDER);
             }
             List<ParsedOperation> calls = new ArrayList<>();
             for (List<String> callArgs : splitAtPlus(args)) {
-                calls.add(parseCall(node, callArgs, amounts, draft -> deposit(node, draft)));
+                calls.add(parseCall(node, callArgs, values, draft -> deposit(node, draft)));
             }
             return calls.size() == 1 ? callOne(node, calls.get(0)) : callAll(node, calls);
         }
@@ -302,7 +316,7 @@ final class ContractCommands {
                     result,
                     answer == null
                             ? ""
-                            : " Result:\n" + call.formatResult(result.resultOrThrow(), new TokenAmounts(node.ledger())),
+                            : " Result:\n" + call.formatResult(result.resultOrThrow(), new ValuePrinter(node)),
                     answer);
         }
 
@@ -319,7 +333,7 @@ final class ContractCommands {
                     text.append("\nAnswer to call ")
                             .append(i + 1)
                             .append(":\n")
-                            .append(calls.get(i).formatResult(encoded.get(i), new TokenAmounts(node.ledger())));
+                            .append(calls.get(i).formatResult(encoded.get(i), new ValuePrinter(node)));
                 }
             }
             return reply(node, result, text.toString(), answers);
@@ -350,16 +364,13 @@ final class ContractCommands {
 
         /** Parses a call, passing its personal records to the depositor. */
         private ParsedOperation parseCall(
-                RunningNode node,
-                List<String> callArgs,
-                TokenAmounts amounts,
-                Function<DepositDraft, Deposit> depositor)
+                RunningNode node, List<String> callArgs, ValueParser values, Function<DepositDraft, Deposit> depositor)
                 throws MalformedException {
             return ParsedOperation.of(
                     node,
                     AttachmentArguments.deposited(node, callArgs, program::file, depositor),
                     ContractSchema::calls,
-                    amounts);
+                    values);
         }
 
         private Deposit deposit(RunningNode node, DepositDraft draft) {
@@ -387,19 +398,21 @@ final class ContractCommands {
         @Override
         public Reply run(RunningNode node) throws MalformedException {
             barrier.await(node);
-            TokenAmounts amounts = new TokenAmounts(node.ledger());
-            ParsedOperation query = ParsedOperation.of(node, args, ContractSchema::queries, amounts);
+            ParsedOperation query = ParsedOperation.of(node, args, ContractSchema::queries, new ValueParser(node));
             QueryResult result = node.ledger()
                     .state()
                     .query(query.contract(), query.encoded())
                     .join();
+            ValuePrinter printer = new ValuePrinter(node);
             if (result instanceof QueryResult.Reverted reverted
-                    && reverted.reason().flatMap(node::declaredReason).isPresent()) {
+                    && reverted.reason()
+                            .flatMap(why -> printer.declaredReason(why, false))
+                            .isPresent()) {
                 throw node.reverted(reverted.reason().get());
             }
             Object answer = query.decodeResult(result.resultOrThrow());
             long height = ((QueryResult.Answer) result).at().height();
-            return Reply.ok(query.formatResult(result.resultOrThrow(), amounts))
+            return Reply.ok(query.formatResult(result.resultOrThrow(), printer))
                     .with("height", Long.toString(height))
                     .with("value", answer);
         }

@@ -39,11 +39,11 @@ import picocli.CommandLine.ScopeType;
             DevnetCommand.AddNode.class
         })
 final class DevnetCommand implements Local {
-    /** The option with which {@code run} passes on a loss code. */
+    /** The option of {@code start} for a loss code, which {@code run} also passes on. */
     static final String DECLARE_LOSS = "--declare-loss";
 
-    /** One each for the control socket, the start, the jar and the load. */
-    private static final int THREADS = 4;
+    /** One each for the control socket, the start, the jar, the load and the feed. */
+    private static final int THREADS = 5;
 
     private static final long SHUTDOWN_SECONDS = 5;
 
@@ -192,6 +192,7 @@ final class DevnetCommand implements Local {
     private void start(TallystickCli program, RunningDevnet devnet, boolean isNew, ScheduledExecutorService threads)
             throws IOException, InterruptedException {
         String headline = devnet.startAll(!isNew && !checks);
+        DevnetFeed feed = new DevnetFeed(devnet);
         DevnetInstructions instructions = new DevnetInstructions(devnet.summary(), program.environment());
         program.print("\n" + headline + "\n\n" + instructions.text(), instructions.json());
         Optional<DevnetReleases> releases =
@@ -208,6 +209,7 @@ final class DevnetCommand implements Local {
             end.complete(Reply.ok("\nAll " + count + " commands worked. The devnet has stopped.")
                     .with("commands", count));
         } else {
+            feed.startOn(threads);
             releases.ifPresent(watcher -> watcher.startOn(threads));
         }
     }
@@ -236,7 +238,10 @@ final class DevnetCommand implements Local {
         @Parameters(paramLabel = "NODE", arity = "1..*", description = "Such as node4.")
         private List<String> names;
 
-        @Option(names = DECLARE_LOSS, hidden = true)
+        @Option(
+                names = DECLARE_LOSS,
+                paramLabel = "CODES",
+                description = "Declare a store lost, as a remedy tells you.")
         private String lossCodes;
 
         @Override

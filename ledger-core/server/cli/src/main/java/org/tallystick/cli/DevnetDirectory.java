@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -111,9 +112,7 @@ final class DevnetDirectory implements AutoCloseable {
 
     /** Returns the settings that lead to the control socket of the devnet that a subcommand addresses. */
     static NodeSettings findRunning(TallystickCli program) throws InterruptedException {
-        Path path = program.directory()
-                .orElseGet(() -> program.file(program.environment().getOrDefault(VARIABLE, ".")))
-                .normalize();
+        Path path = addressedBy(program);
         if (!isDevnet(path)) {
             throw Exit.USAGE.because(path + " is not a devnet's directory; name the one that devnet printed with -d");
         }
@@ -123,9 +122,10 @@ final class DevnetDirectory implements AutoCloseable {
         return settingsIn(path);
     }
 
-    static boolean isRunning(Path devnet) throws InterruptedException {
+    /** Whether a process answers at the control socket of a devnet's or a node's directory. */
+    static boolean isRunning(Path directory) throws InterruptedException {
         try {
-            ControlSocket.awaitGreeting(ControlSocket.address(settingsIn(devnet)), ControlSocket.GREETING_TIMEOUT)
+            ControlSocket.awaitGreeting(ControlSocket.address(settingsIn(directory)), ControlSocket.GREETING_TIMEOUT)
                     .close();
             return true;
         } catch (IOException e) {
@@ -146,8 +146,33 @@ final class DevnetDirectory implements AutoCloseable {
             throw Exit.USAGE.because(
                     "the devnet has no node " + nameOf(path) + "; name one of its nodes, as in -d " + NODE_PREFIX + 1);
         }
-        return Optional.of(path.getParent())
-                .filter(devnet -> NODE_NAME.matcher(nameOf(path)).matches());
+        return Optional.of(path.getParent()).filter(devnet -> isNodeName(nameOf(path)));
+    }
+
+    static boolean isNodeName(String name) {
+        return NODE_NAME.matcher(name).matches();
+    }
+
+    /** Returns the node for a command that addresses a devnet instead of one of its nodes: the first that runs, if any does. */
+    static Optional<Path> defaultNode(TallystickCli program) throws InterruptedException {
+        Path devnet = addressedBy(program);
+        if (!isDevnet(devnet)
+                || (program.directory().isEmpty() && program.environment().containsKey(Setting.DIRECTORY.variable()))) {
+            return Optional.empty();
+        }
+        for (int number = 1; number <= MAX_NODES; number++) {
+            Path node = devnet.resolve(NODE_PREFIX + number);
+            if (Files.isDirectory(node) && isRunning(node)) {
+                return Optional.of(node);
+            }
+        }
+        return Optional.of(devnet.resolve(NODE_PREFIX + 1));
+    }
+
+    private static Path addressedBy(TallystickCli program) {
+        return program.directory()
+                .orElseGet(() -> program.file(program.environment().getOrDefault(VARIABLE, ".")))
+                .normalize();
     }
 
     static String nameOf(Path node) {
@@ -166,6 +191,11 @@ final class DevnetDirectory implements AutoCloseable {
     /** Returns a subcommand of {@code devnet} as it is typed in the devnet's directory. */
     static String command(String subcommand, List<String> nodes) {
         return Shell.LOCAL.localScript(LAUNCHER) + " devnet " + subcommand + " " + String.join(" ", nodes);
+    }
+
+    /** Returns a command for one node as it is typed in the devnet's directory. */
+    static String commandAt(String node, String arguments) {
+        return Shell.LOCAL.localScript(LAUNCHER) + " -d " + node + " " + arguments;
     }
 
     /** Returns default settings that locate a directory's control socket. They hold no resources. */
@@ -231,11 +261,15 @@ final class DevnetDirectory implements AutoCloseable {
                         .publicKey());
     }
 
-    /** Returns the value of {@link Setting#ADDRESS_BOOK} that names the {@link #ACCOUNTS}. */
-    private String addressBook() throws IOException {
+    /** Returns the value of {@link Setting#ADDRESS_BOOK} that names the {@link #ACCOUNTS}, and the accounts of some nodes. */
+    private String addressBook(Set<String> nodes) throws IOException {
         List<String> entries = new ArrayList<>();
         for (String name : ACCOUNTS) {
             entries.add(name + "=" + account(name));
+        }
+        for (String node : nodes) {
+            entries.add(node + "="
+                    + AccountCodec.idOf(keysOf(passphrase(), node).account().publicKey()));
         }
         return String.join(",", entries);
     }
@@ -261,9 +295,10 @@ final class DevnetDirectory implements AutoCloseable {
         }
         List<NodeId> spareNodes = IntStream.rangeClosed(validators + 1, MAX_NODES)
                 .mapToObj(number ->
-                        new NodeId(nodeKey(passphrase, NODE_PREFIX + number).publicKey()))
+                        new NodeId(derivedKey(passphrase, NODE_PREFIX + number).publicKey()))
                 .toList();
-        String addressBook = addressBook();
+        // Without governors, only the address book can name the nodes' accounts, of which one issues the demo token.
+        String addressBook = addressBook(engine.supportsReconfiguration() ? Set.of() : addresses.keySet());
         writer().engine(engine, engineJars)
                 .genesis(genesis -> spareNodes.forEach(genesis::node))
                 .genesis(genesis -> contracts.forEach(genesis::contract))
@@ -292,15 +327,20 @@ final class DevnetDirectory implements AutoCloseable {
 
     private TestNetworkWriter writer() throws IOException {
         String passphrase = passphrase();
-        return new TestNetworkWriter(path, NETWORK)
-                .sharedPassphrase(passphrase)
-                .keys(name -> TestNetworkWriter.Keys.withNodeKey(nodeKey(passphrase, name)));
+        return new TestNetworkWriter(path, NETWORK).sharedPassphrase(passphrase).keys(name -> keysOf(passphrase, name));
+    }
+
+    /** The account key is derived too, so that the address book can be written before the keys. */
+    private static TestNetworkWriter.Keys keysOf(String passphrase, String node) {
+        TestNetworkWriter.Keys keys = TestNetworkWriter.Keys.withNodeKey(derivedKey(passphrase, node));
+        return new TestNetworkWriter.Keys(
+                keys.node(), keys.voting(), derivedKey(passphrase, node + " account"), keys.recovery());
     }
 
     /** Derived, so that the genesis can admit the nodes that are added later. */
-    private static PrivateKey nodeKey(String passphrase, String node) {
+    private static PrivateKey derivedKey(String passphrase, String label) {
         return PrivateKey.fromSeed(
-                Sha256.hash(Bytes.utf8(passphrase + " " + node)).toArray());
+                Sha256.hash(Bytes.utf8(passphrase + " " + label)).toArray());
     }
 
     /** @param addresses the peer-to-peer addresses of this node and its peers, by name */
@@ -393,7 +433,9 @@ final class DevnetDirectory implements AutoCloseable {
         }
         String name = NODE_PREFIX + (last + 1);
         addresses.put(name, LOOPBACK + ports.reserve());
-        writer().writeNode(node(name, addresses, addressBook()));
+        String addressBook =
+                SettingsFile.read(path.resolve(nodeNames().get(0))).getOrDefault(Setting.ADDRESS_BOOK.key(), "");
+        writer().writeNode(node(name, addresses, addressBook));
         return name;
     }
 

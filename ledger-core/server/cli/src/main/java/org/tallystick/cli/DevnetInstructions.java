@@ -83,7 +83,7 @@ final class DevnetInstructions {
     }
 
     private List<Step> valueSteps() {
-        String kv = CLI + " -d " + nodes().get(0) + " kv ";
+        String kv = CLI + " kv ";
         List<Step> steps = new ArrayList<>();
         steps.add(new Step(kv + "put demo greeting hello", "Final in block"));
         steps.add(new Step(kv + "get demo greeting", "hello"));
@@ -92,7 +92,7 @@ final class DevnetInstructions {
             steps.add(new Step(
                     CLI + " check-proof " + PROOF_FILE + " --genesis " + TestNetworkWriter.GENESIS_FILE
                             + engineJarOptions(),
-                    "text=hello"));
+                    "\"text\":\"hello\""));
         }
         explorer().ifPresent(address -> steps.add(new Step(curl(address), "\"hello\"")));
         return steps;
@@ -109,6 +109,11 @@ final class DevnetInstructions {
                 : "curl " + target + " \\\n    " + header + " -d " + shell.quote(QUERY);
     }
 
+    private List<Step> tokenSteps() {
+        String transfer = "call token Transfer asset=" + RunningDevnet.SYMBOL + " to=bob amount=5";
+        return List.of(new Step(CLI + " " + transfer, "Final in block"), new Step(CLI + " show account bob", "(bob)"));
+    }
+
     private List<Step> nodeSteps() {
         String last = nodes().get(nodes().size() - 1);
         return List.of(
@@ -123,22 +128,29 @@ final class DevnetInstructions {
             lines.add(row("HTTP API", address + "/v1/openapi.json"));
         });
         lines.add(row("Nodes", describeNodes()));
-        lines.add("");
-        lines.add(
-                String.format(Locale.ROOT, "Accounts, with %,d %s each:", RunningDevnet.BALANCE, RunningDevnet.SYMBOL));
-        summary.accounts().forEach((name, id) -> lines.add(row(name, id.toString())));
-        lines.add("  To sign as alice, import accounts/alice.pem in the explorer (My key),");
-        lines.add("  or give the CLI --key accounts/alice.p12. The asset id of " + RunningDevnet.SYMBOL + " is");
-        lines.add("  " + summary.asset());
+        lines.add(row(
+                "Accounts",
+                String.format(
+                        Locale.ROOT,
+                        "%s and node1, with %,d %s each",
+                        String.join(", ", DevnetDirectory.ACCOUNTS),
+                        RunningDevnet.BALANCE,
+                        RunningDevnet.SYMBOL)));
+        lines.add(row("", "The CLI signs as node1, or as alice with --key accounts/alice.p12."));
+        lines.add(row("", "In the explorer, import accounts/alice.pem under My key."));
         lines.add("");
         lines.add((hasProofs() ? "Write, read and prove" : "Write and read")
                 + " a value. Paste this into another terminal:");
         lines.add("  " + changeDirectory());
         valueSteps().forEach(step -> lines.add("  " + step.command()));
         lines.add("");
-        lines.add("Stop and start a node (see also: devnet status, devnet add):");
+        lines.add("Transfer tokens, and look at an account:");
+        tokenSteps().forEach(step -> lines.add("  " + step.command()));
+        lines.add("");
+        lines.add("Stop and start a node (see also: status, devnet status, devnet add):");
         nodeSteps().forEach(step -> lines.add("  " + step.command()));
         lines.add("");
+        lines.add("Each transaction is listed below when it is final.");
         lines.add("Ctrl-C stops the network.");
         return String.join("\n", lines);
     }
@@ -170,7 +182,9 @@ final class DevnetInstructions {
     }
 
     private List<Step> steps() {
-        return Stream.concat(valueSteps().stream(), nodeSteps().stream()).toList();
+        return Stream.of(valueSteps(), tokenSteps(), nodeSteps())
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** Runs the printed commands in order and returns their number; throws at the first that fails. */

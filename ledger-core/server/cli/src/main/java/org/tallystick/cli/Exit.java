@@ -114,7 +114,10 @@ enum Exit {
         List<String> path = outcome.map(Outcome.Reverted::path).orElse(List.of()).stream()
                 .map(ContractId::name)
                 .toList();
-        boolean namesCode = text.startsWith(code + "[") || text.startsWith("the contract reverted with " + code);
+        boolean namesCode = text.equals(code)
+                || text.startsWith(code + " {")
+                || text.startsWith(code + "[")
+                || text.startsWith("the contract reverted with " + code);
         CommandFailure failure = REJECTED.because(place + (namesCode ? "" : code + ": ") + text)
                 .with("reason", code)
                 .with("message", text);

@@ -15,10 +15,8 @@ import org.tallystick.api.KeyHistory;
 import org.tallystick.cli.TallystickCli.Remote;
 import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.Bytes;
-import org.tallystick.model.SafeText;
 import org.tallystick.schema.ContractSchema.Table;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.decoder.SchemaDecoder;
@@ -54,7 +52,7 @@ final class HistoryCommand implements Remote {
         barrier.await(node);
         SchemaDecoder decoder = node.decoder(args.isEmpty() ? "" : args.get(0));
         Table table = tableIn(decoder);
-        Bytes key = ContractCommands.parseKey(decoder, table, args.subList(2, args.size()));
+        Bytes key = ContractCommands.parseKey(decoder, table, args.subList(2, args.size()), new ValueParser(node));
         HistoryQuery<Bytes> query = HistoryQuery.encoded(decoder.schema().contract(), table.name(), key)
                 .limit(limit);
         Optional<AsOf> asOf = asOfOption.value();
@@ -69,14 +67,15 @@ final class HistoryCommand implements Remote {
         if (found.isEmpty()) {
             return Reply.ok("This key had no value as of " + asOf + ".").with("exists", false);
         }
-        Row row = Row.of(node, query, found);
+        Row row = Row.of(node, new ValuePrinter(node), query, found);
         return Reply.ok(row.text()).with("exists", true).with("value", row.json());
     }
 
     /** A table's value as JSON, and as a line for people. */
     private record Row(Object json, String text) {
         /** Looks up the schema again, since the value may be of a version that was released during the read. */
-        static Row of(RunningNode node, HistoryQuery<Bytes> query, Optional<Bytes> value) throws MalformedException {
+        static Row of(RunningNode node, ValuePrinter printer, HistoryQuery<Bytes> query, Optional<Bytes> value)
+                throws MalformedException {
             SchemaDecoder latest = node.decoder(query.contract().name());
             SchemaDecoder.Entry entry = latest.entry(latest.stateKey(query.table(), query.key()), value)
                     .orElseThrow();
@@ -84,11 +83,9 @@ final class HistoryCommand implements Remote {
                 return new Row(null, "removed");
             }
             FieldType type = entry.table().value();
-            Object shown = new TokenAmounts(node.ledger())
-                    .shown(query.contract(), entry.key(), entry.value().get());
-            return new Row(
-                    ValueJson.write(type, entry.value().get()),
-                    SafeText.line(JsonText.compact(ValueJson.write(type, shown))));
+            Object shown =
+                    printer.shown(query.contract(), entry.key(), entry.value().get());
+            return new Row(ValueJson.write(type, entry.value().get()), ValuePrinter.json(type, shown));
         }
     }
 
@@ -97,11 +94,12 @@ final class HistoryCommand implements Remote {
                 .history(after == null ? query : query.after(after))
                 .join();
 
+        ValuePrinter printer = new ValuePrinter(node);
         List<String> lines = new ArrayList<>();
         List<Object> documents = new ArrayList<>();
         for (KeyChange<Bytes> change : page.changes()) {
-            Row row = Row.of(node, query, change.value());
-            lines.add(lineOf(change, row.text()));
+            Row row = Row.of(node, printer, query, change.value());
+            lines.add(lineOf(change, row.text(), printer.accounts()));
             documents.add(documentOf(change, row.json()));
         }
         page.gaps()
@@ -132,9 +130,10 @@ final class HistoryCommand implements Remote {
                                         .toList()));
     }
 
-    private static String lineOf(KeyChange<Bytes> change, String value) {
+    private static String lineOf(KeyChange<Bytes> change, String value, AccountNames accounts) {
         String origin = change.transaction()
-                .map(id -> "transaction " + id + " from " + change.sender().orElseThrow())
+                .map(id -> "transaction " + id + " from "
+                        + accounts.show(change.sender().orElseThrow()))
                 .orElse("written by the " + change.origin().name().toLowerCase(Locale.ROOT));
         return "Block " + change.height() + " at " + ValueJson.scalar(change.time()) + ", " + origin + "\n  " + value;
     }

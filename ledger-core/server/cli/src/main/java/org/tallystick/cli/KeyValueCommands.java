@@ -200,12 +200,13 @@ final class KeyValueCommands implements NamedStoreCommand.Family {
 
     @Command(name = "transfer-key", description = "Make another account the owner of a key.")
     static final class TransferKey extends KeyWriteCommand {
-        @Parameters(index = "2", paramLabel = "ACCOUNT", description = "The id of the account.")
+        @Parameters(index = "2", paramLabel = "ACCOUNT", description = "The name or id of the account.")
         private String account;
 
         @Override
         Reply execute(RunningNode node) {
-            Call<Long> call = new KeyValueContract.SetKeyOwner(name, key, AccountId.fromHex(account));
+            Call<Long> call =
+                    new KeyValueContract.SetKeyOwner(name, key, node.accounts().parse(account));
             return send(node, call, version -> "Version: " + version);
         }
     }

@@ -79,8 +79,8 @@ final class LogCommands implements NamedStoreCommand.Family {
                 "transaction", entry.transaction().toString());
     }
 
-    private static String lineOf(LogEntry entry) {
-        return entry.index() + " " + ValueJson.scalar(entry.time()) + " " + entry.sender() + " "
+    private static String lineOf(LogEntry entry, AccountNames accounts) {
+        return entry.index() + " " + ValueJson.scalar(entry.time()) + " " + accounts.show(entry.sender()) + " "
                 + NamedStoreCommand.inLine(entry.content());
     }
 
@@ -183,7 +183,10 @@ final class LogCommands implements NamedStoreCommand.Family {
         Reply execute(RunningNode node) {
             requireExists(node);
             LogContract.Page page = node.ledger().log(name).read(from, limit).join();
-            String lines = page.entries().stream().map(LogCommands::lineOf).collect(Collectors.joining("\n"));
+            AccountNames accounts = node.accounts();
+            String lines = page.entries().stream()
+                    .map(entry -> lineOf(entry, accounts))
+                    .collect(Collectors.joining("\n"));
             return Reply.ok(lines
                             + page.next().map(next -> "\nMore: --from " + next).orElse(""))
                     .with(
@@ -229,8 +232,9 @@ final class LogCommands implements NamedStoreCommand.Family {
             long from = cursor.isEmpty() ? log.size().join() : Long.parseLong(cursor);
             CompletableFuture<LogEntry> first = new CompletableFuture<>();
             WatchCommand.awaitFirst(log.subscribe(from, first::complete), first);
+            AccountNames accounts = node.accounts();
             List<Reply> items = log.read(from, StoreRecords.MAX_PAGE_SIZE).join().entries().stream()
-                    .map(entry -> new Reply(Exit.OK, lineOf(entry), jsonOf(entry)))
+                    .map(entry -> new Reply(Exit.OK, lineOf(entry, accounts), jsonOf(entry)))
                     .toList();
             return WatchCommand.pollReply(items, Long.toString(from + items.size()));
         }

@@ -132,11 +132,11 @@ abstract class NamedStoreCommand implements Remote {
 
     /** A command whose second argument is an account. */
     abstract static class WriteForAccount extends Write {
-        @Parameters(index = "1", paramLabel = "ACCOUNT", description = "The id of the account.")
+        @Parameters(index = "1", paramLabel = "ACCOUNT", description = "The name or id of the account.")
         private String account;
 
-        final AccountId account() {
-            return AccountId.fromHex(account);
+        final AccountId account(RunningNode node) {
+            return node.accounts().parse(account);
         }
     }
 
@@ -144,7 +144,7 @@ abstract class NamedStoreCommand implements Remote {
     static final class AllowWriter extends WriteForAccount {
         @Override
         Reply execute(RunningNode node) {
-            return send(node, family.setWriter(name, account(), true), String::valueOf);
+            return send(node, family.setWriter(name, account(node), true), String::valueOf);
         }
     }
 
@@ -152,7 +152,7 @@ abstract class NamedStoreCommand implements Remote {
     static final class RevokeWriter extends WriteForAccount {
         @Override
         Reply execute(RunningNode node) {
-            return send(node, family.setWriter(name, account(), false), String::valueOf);
+            return send(node, family.setWriter(name, account(node), false), String::valueOf);
         }
     }
 
@@ -160,7 +160,7 @@ abstract class NamedStoreCommand implements Remote {
     static final class TransferName extends WriteForAccount {
         @Override
         Reply execute(RunningNode node) {
-            return send(node, family.setOwner(name, account()), String::valueOf);
+            return send(node, family.setOwner(name, account(node)), String::valueOf);
         }
     }
 
@@ -187,8 +187,12 @@ abstract class NamedStoreCommand implements Remote {
             WriteAccess access = requireExists(node);
             List<String> writers =
                     access.writers().stream().map(AccountId::toString).toList();
-            String text = "Owner:  " + access.owner()
-                    + writers.stream().map("\nWriter: "::concat).collect(Collectors.joining())
+            AccountNames accounts = node.accounts();
+            String text = "Owner:  " + accounts.show(access.owner())
+                    + access.writers().stream()
+                            .map(accounts::show)
+                            .map("\nWriter: "::concat)
+                            .collect(Collectors.joining())
                     + (access.open() ? "\nEvery account may write." : "");
             return Reply.ok(text)
                     .with("owner", access.owner().toString())

@@ -17,6 +17,7 @@ import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.store.LogEntry;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
@@ -31,6 +32,7 @@ import org.tallystick.proof.ErasureReceipts;
 import org.tallystick.proof.Proof;
 import org.tallystick.proof.RecoveryNotice;
 import org.tallystick.proof.VerificationResult;
+import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.decoder.SchemaDecoder;
 import org.tallystick.spi.consensus.ConsensusEngine;
@@ -193,7 +195,7 @@ final class ProofReport {
 
     private String call(String contract, Bytes call) {
         return decoder(contract)
-                .flatMap(schema -> read(() -> schema.call(call).toString()))
+                .flatMap(schema -> read(() -> ValuePrinter.plain(schema.call(call))))
                 .orElse(call.size() + " bytes");
     }
 
@@ -205,7 +207,7 @@ final class ProofReport {
         receipt.fee().ifPresent(paid -> lines.add("    fee: " + paid.amount() + ", paid by account " + paid.payer()));
         receipt.events().forEach(event -> {
             String content = decoder(event.contract().name())
-                    .flatMap(schema -> read(() -> schema.event(event).toString()))
+                    .flatMap(schema -> read(() -> ValuePrinter.plain(schema.event(event))))
                     .orElse(RecordValue.show(event.name()) + " " + event.data().toHex());
             lines.add("    event of " + event.contract() + ": " + content);
         });
@@ -217,9 +219,15 @@ final class ProofReport {
                 .flatMap(schema -> read(() -> schema.entry(held.key(), held.value())))
                 .flatMap(found -> found);
         if (entry.isPresent()) {
-            lines.add("- After it the table " + entry.get().table().name() + " of " + owner + " had, for "
-                    + RecordValue.show(entry.get().key()) + ": "
-                    + entry.get().value().map(RecordValue::show).orElse("nothing") + ".");
+            ContractSchema.Table table = entry.get().table();
+            String key = entry.get().key() == null
+                    ? ""
+                    : ", for " + ValuePrinter.json(table.key(), entry.get().key());
+            String value = entry.get()
+                    .value()
+                    .map(found -> ValuePrinter.json(table.value(), found))
+                    .orElse("nothing");
+            lines.add("- After it the table " + table.name() + " of " + owner + " had" + key + ": " + value + ".");
         } else {
             String value =
                     held.value().map(found -> "the value " + found.toHex()).orElse("no value");
@@ -266,16 +274,19 @@ final class ProofReport {
             String call =
                     reverted.call().isPresent() ? " in call " + (reverted.call().getAsInt() + 1) : "";
             return "was reverted" + call + " by the contract " + reverted.contract()
-                    + (reverted.path().isEmpty() ? "" : ", on the path " + reverted.path()) + ": "
+                    + (reverted.path().isEmpty() ? "" : ", on the path " + pathOf(reverted)) + ": "
                     + decoder(reverted.contract().name())
-                            .flatMap(
-                                    schema -> read(() -> schema.reason(reverted).toString()))
+                            .flatMap(schema -> read(() -> ValuePrinter.plain(schema.reason(reverted))))
                             .orElse(RecordValue.show(reverted.code())
                                     + reverted.message()
                                             .map(message -> ": " + SafeText.quote(message))
                                             .orElse(""));
         }
         return "failed: " + ((Outcome.Failed) outcome).cause();
+    }
+
+    private static String pathOf(Outcome.Reverted reverted) {
+        return reverted.path().stream().map(ContractId::name).collect(Collectors.joining(" > "));
     }
 
     private void attestation() {

@@ -141,13 +141,13 @@ final class ProposeCommand implements Remote {
             return Reply.ok("Nothing was proposed: the governors have already made this change.")
                     .with("executed", true);
         }
-        TokenAmounts amounts = new TokenAmounts(node.ledger(), () -> GovernanceContract.ACCOUNT);
+        ValueParser values = new ValueParser(node, () -> Optional.of(GovernanceContract.ACCOUNT));
         List<EncodedCall> others = new ArrayList<>();
         List<ContractCode> code = new ArrayList<>(program.packagedCode());
         for (List<String> args : ContractCommands.splitAtPlus(changes)) {
             requireExtension(args);
             if (!isRelease(args)) {
-                others.addAll(calls(node, args, amounts));
+                others.addAll(calls(node, args, values));
             }
             missingCode(node, args).filter(missing -> !code.contains(missing)).ifPresent(code::add);
         }
@@ -234,7 +234,7 @@ final class ProposeCommand implements Remote {
             return Reply.ok(plan.describeChanged());
         }
         Preview preview = previewOrThrow(node, others);
-        return Reply.ok(preview + "\n" + plan.describeChanged()).with("preview", preview);
+        return Reply.ok(node.describe(preview) + "\n" + plan.describeChanged()).with("preview", preview);
     }
 
     private Reply propose(RunningNode node, List<EncodedCall> others, ReleasePlan plan) {
@@ -260,7 +260,7 @@ final class ProposeCommand implements Remote {
         var results = new ProposalSubmitter(node.ledger(), governor)
                 .voteOnce(preview.proposal(), () -> isDecided(node, preview));
         if (isDecided(node, preview)) { // by this vote, or by another one that made it revert
-            return Reply.ok(preview + "\nIt has been executed.")
+            return Reply.ok(node.describe(preview) + "\nIt has been executed.")
                     .with("id", List.copyOf(results.keySet()).get(results.size() - 1))
                     .with("executed", true)
                     .with("preview", preview);
@@ -286,7 +286,8 @@ final class ProposeCommand implements Remote {
                 .because(reason);
         Preview preview = ledger.governance().preview(proposal, Locale.ENGLISH).join();
         if (preview.obstacle().isPresent()) {
-            throw Exit.REJECTED.because("it would revert: " + preview.obstacle().get());
+            throw Exit.REJECTED.because("it would revert: "
+                    + node.accounts().annotate(preview.obstacle().get()));
         }
         if (OptionalExtension.BALLOT.isInstalled()) {
             PollCommands.requireCapacityForPolls(ledger, preview, "nothing was proposed");
@@ -295,10 +296,10 @@ final class ProposeCommand implements Remote {
     }
 
     /** Returns the calls for one change. Encodes a call using the on-chain schema, since the node lacks its classes. */
-    private List<EncodedCall> calls(RunningNode node, List<String> args, TokenAmounts amounts) throws Exception {
+    private List<EncodedCall> calls(RunningNode node, List<String> args, ValueParser values) throws Exception {
         if (args.get(0).equals("call")) {
             ContractCommands.ParsedOperation call = ContractCommands.ParsedOperation.of(
-                    node, args.subList(1, args.size()), ContractSchema::calls, amounts);
+                    node, args.subList(1, args.size()), ContractSchema::calls, values);
             return List.of(new EncodedCall(call.contract().name(), call.encoded()));
         }
         return encoded(node, builtInCalls(node, args));

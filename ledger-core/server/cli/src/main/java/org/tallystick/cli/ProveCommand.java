@@ -107,8 +107,8 @@ final class ProveCommand implements Remote {
         } else if (args.equals(List.of("epochs"))) {
             return ProofRequest.epochs();
         }
-        ContractCommands.ParsedOperation query = ContractCommands.ParsedOperation.of(
-                node, args, ContractSchema::queries, new TokenAmounts(node.ledger()));
+        ContractCommands.ParsedOperation query =
+                ContractCommands.ParsedOperation.of(node, args, ContractSchema::queries, new ValueParser(node));
         return ProofRequest.answer(query.contract(), query.encoded());
     }
 

@@ -151,6 +151,10 @@ final class RunCommand implements Local {
                 .service(progress)
                 .service(new ReadinessService(new JoiningNode(settings::file, settings::identity, settings::client)))
                 .service(new ProcessMetrics(settings.path(Setting.DIRECTORY)));
+        Path directory = settings.path(Setting.DIRECTORY);
+        if (DevnetDirectory.devnetOf(directory).isPresent()) {
+            builder.service(new DevnetRemedies(DevnetDirectory.nameOf(directory)));
+        }
         settings.addServices(
                 builder, settings.flag(Setting.PROJECTION) ? Optional.of(projection(settings)) : Optional.empty());
         progress.onOpeningStore();

@@ -136,10 +136,11 @@ final class RunningDevnet implements CommandTarget, AutoCloseable {
                     "kv", "put", "devnet-" + node, "started", Instant.now().toString());
         }
         List<String> words = new ArrayList<>();
-        for (String name : DevnetDirectory.ACCOUNTS) {
+        List<String> holders = new ArrayList<>(DevnetDirectory.ACCOUNTS);
+        holders.add(accountOf(issuer()).toString()); // it signs the calls that name no key
+        for (String holder : holders) {
             words.add(words.isEmpty() ? "call" : "+");
-            words.addAll(List.of(
-                    "token", "Issue", "symbol=" + SYMBOL, "to=" + directory.account(name), "amount=" + BALANCE));
+            words.addAll(List.of("token", "Issue", "symbol=" + SYMBOL, "to=" + holder, "amount=" + BALANCE));
         }
         words.addAll(List.of("--key", directory.accountKeyFile(issuer()).toString()));
         return words;

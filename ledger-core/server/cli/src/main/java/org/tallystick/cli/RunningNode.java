@@ -9,9 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.Preview;
 import org.tallystick.api.RevertedException;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.AccountCodec;
@@ -26,7 +28,6 @@ import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.Signer;
-import org.tallystick.internal.schema.LabelRenderer;
 import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -234,7 +235,7 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
                 .filter(governor -> governor.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> Exit.USAGE.because("give the name of one of the governors "
-                        + all.stream().map(Governor::name).toList()));
+                        + all.stream().map(Governor::name).collect(Collectors.joining(", "))));
     }
 
     Validator validator(String name) {
@@ -243,7 +244,7 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
                 all.stream().filter(validator -> isNamed(validator, name)).toList();
         if (found.size() != 1) {
             throw Exit.USAGE.because("give the name or key of one of the validators "
-                    + all.stream().map(Validator::name).toList());
+                    + all.stream().map(Validator::name).collect(Collectors.joining(", ")));
         }
         return found.get(0);
     }
@@ -252,22 +253,27 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
         return validator.name().equals(nameOrKey) || validator.key().toString().equals(nameOrKey);
     }
 
-    Exit.CommandFailure reverted(Outcome.Reverted why) {
-        String text = declaredReason(why).or(why::message).orElse("contract " + why.contract() + " gave no message");
-        return Exit.reverted(Optional.of(why), why.code(), text);
+    /** Returns a command for another operator to type. In a devnet, one user types it, and selects the node. */
+    String commandAtAnyNode(String arguments) {
+        return ledger.service(DevnetRemedies.class).isPresent()
+                ? DevnetDirectory.commandAt(DevnetRemedies.ANY_NODE, arguments)
+                : "tallystick " + arguments;
     }
 
-    /** Returns the text of a revert; empty unless the contract's schema declares its reason. */
-    Optional<String> declaredReason(Outcome.Reverted why) {
-        SchemaDecoder decoder = ledger.state().schemas().get(why.contract().name());
-        try {
-            return decoder == null
-                    ? Optional.empty()
-                    : Optional.of(new LabelRenderer(decoder.schema(), "en", new TokenAmounts(ledger)::unitOf)
-                            .of(decoder.reason(why)));
-        } catch (MalformedException e) {
-            return Optional.empty();
-        }
+    /** Returns the current names of accounts. */
+    AccountNames accounts() {
+        return AccountNames.of(this);
+    }
+
+    /** Returns the text of a preview. It keeps the ids beside their names, since governors compare them. */
+    String describe(Preview preview) {
+        return accounts().annotate(preview.toString());
+    }
+
+    Exit.CommandFailure reverted(Outcome.Reverted why) {
+        ValuePrinter printer = new ValuePrinter(this);
+        return Exit.reverted(Optional.of(why), why.code(), printer.reason(why, /* withNames= */ true))
+                .with("message", printer.reason(why, /* withNames= */ false));
     }
 
     /** Returns the receipt of a call that has succeeded, and otherwise throws with the cause and the transaction. */
@@ -307,7 +313,7 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
     }
 
     /** Returns an event in the form of the HTTP API. */
-    private Map<String, Object> toJson(ContractEvent event) {
+    Map<String, Object> toJson(ContractEvent event) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("contract", event.contract().name());
         json.put("name", event.name());
@@ -318,7 +324,7 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
         return json;
     }
 
-    private Optional<RecordValue> decode(ContractEvent event) {
+    Optional<RecordValue> decode(ContractEvent event) {
         SchemaDecoder decoder = ledger.state().schemas().get(event.contract().name());
         try {
             return decoder == null ? Optional.empty() : Optional.of(decoder.event(event));

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallOutcome;
 import org.tallystick.cli.TallystickCli.Remote;
@@ -99,14 +100,14 @@ final class StakeCommand implements Remote {
     private Call<?> call(RunningNode node, AccountId sender, Summary summary) throws IOException {
         return switch (args.get(0) + "/" + (args.size() - 1)) {
             case "register/1" -> registration(node, sender);
-            case "bond/2" -> new Bond(operator(summary), amount());
+            case "bond/2" -> new Bond(operator(node, summary), amount());
             case "unbond/2" ->
                 unbonding(
-                        operator(summary),
+                        operator(node, summary),
                         amount(),
                         node.ledger().query(new StakesOf(sender)).join());
-            case "withdraw/1" -> new Withdraw(operator(summary));
-            case "claim/1" -> new Claim(operator(summary));
+            case "withdraw/1" -> new Withdraw(operator(node, summary));
+            case "claim/1" -> new Claim(operator(node, summary));
             case "resume/0" -> new Resume();
             default -> throw Exit.USAGE.because("write one of: " + ACTIONS);
         };
@@ -157,20 +158,30 @@ final class StakeCommand implements Remote {
         return MemberCard.read(card).validator().name();
     }
 
-    /** An account id takes precedence over a name, which any candidate can choose. */
-    private AccountId operator(Summary summary) {
+    /** Any candidate can choose its name, so one that is also the name of another account is ambiguous. */
+    private AccountId operator(RunningNode node, Summary summary) {
         String given = args.get(1);
-        if (given.matches("[0-9a-fA-F]{64}")) {
-            return AccountId.fromHex(given);
-        }
-        List<AccountId> named = summary.candidates().stream()
-                .filter(profile -> profile.candidate().validator().name().equals(given))
-                .map(Profile::operator)
+        AccountNames accounts = node.accounts();
+        List<AccountId> named = Stream.concat(
+                        accounts.accountsNamed(given).stream(),
+                        summary.candidates().stream()
+                                .filter(profile ->
+                                        profile.candidate().validator().name().equals(given))
+                                .map(Profile::operator))
+                .distinct()
                 .toList();
+        if (AccountNames.isId(given)) {
+            return accounts.parse(given);
+        }
         if (named.size() != 1) {
-            throw Exit.USAGE.because((named.isEmpty() ? "no listed candidate has" : "several candidates have had")
-                    + " the name " + SafeText.quote(given)
-                    + "; give a name that tallystick stake lists, or the operator's account, which --json adds");
+            throw Exit.USAGE.because(
+                    (named.isEmpty() ? "no listed candidate has" : "several accounts have or have had")
+                            + " the name " + SafeText.quote(given)
+                            + "; give a name that tallystick stake lists, or the operator's account, which --json adds",
+                    named.stream()
+                            .map(AccountId::toString)
+                            .map(accounts::annotate)
+                            .toList());
         }
         return named.get(0);
     }

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -288,7 +290,8 @@ public final class TallystickCli {
     CommandLine parser() {
         CommandLine parser = withCommands()
                 .registerConverter(Path.class, files::resolve)
-                .registerConverter(Hash.class, Hash::fromHex)
+                .registerConverter(Hash.class, TallystickCli::parseId)
+                .registerConverter(URI.class, TallystickCli::parseUri)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExpandAtFiles(false)
                 .setOut(out)
@@ -300,6 +303,23 @@ public final class TallystickCli {
         parser.getCommandSpec().usageMessage().exitCodeList(codes);
         CommandCatalog.formatHelp(parser);
         return parser;
+    }
+
+    /** For any other exception, picocli would print the names of Java classes. */
+    private static Hash parseId(String text) {
+        try {
+            return Hash.fromHex(text);
+        } catch (IllegalArgumentException e) {
+            throw new CommandLine.TypeConversionException(e.getMessage());
+        }
+    }
+
+    private static URI parseUri(String text) {
+        try {
+            return new URI(text);
+        } catch (URISyntaxException e) {
+            throw new CommandLine.TypeConversionException("expected an address such as https://HOST/PATH");
+        }
     }
 
     /** Runs a command line, mapping any exception to a message and an exit code. */
@@ -359,6 +379,9 @@ public final class TallystickCli {
             return printReply(versionReply());
         }
         boolean isInNode = running.isPresent();
+        if (!isInNode && (command instanceof Remote || command instanceof WatchCommand)) {
+            directory = DevnetDirectory.defaultNode(this).orElse(directory);
+        }
         if (command instanceof Remote remote) {
             return isInNode ? printReply(runHere(remote, running.get())) : send(remote, args);
         } else if (command instanceof OnHost onHost) {

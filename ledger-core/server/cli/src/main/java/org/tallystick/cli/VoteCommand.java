@@ -108,13 +108,13 @@ final class VoteCommand implements Remote {
         for (OpenProposal open : alive) {
             Preview preview = preview(node, open);
             String reason = SafeText.quote(open.proposal().reason());
-            StringBuilder entry = new StringBuilder(preview + "\nReason: " + reason + "\n");
+            StringBuilder entry = new StringBuilder(node.describe(preview) + "\nReason: " + reason + "\n");
             Map<String, Object> json = json(open, preview);
             comparison(node, releasesIn(preview)).ifPresent(comparison -> {
                 entry.append(comparison.describe()).append('\n');
                 json.put("differencesFromJar", comparison.differences());
             });
-            text.add(entry + consentNote(preview) + progress(open, status));
+            text.add(entry + consentNote(preview) + progress(node, open, status));
             proposals.add(json);
         }
         List<String> executed = executedWithoutConsent(node);
@@ -290,12 +290,13 @@ final class VoteCommand implements Remote {
         result.resultOrThrow();
         boolean executed = result.events().contains(new GovernanceContract.Executed(id));
         GovernanceStatus status = node.governance();
-        String state = executed ? "It has been executed." : progress(id, status);
+        String state = executed ? "It has been executed." : progress(node, id, status);
         if (executed && !preview.releases().isEmpty()) {
             state +=
                     " It takes effect when all validators have announced it,\nor a quorum after the grace period; tallystick status shows that.";
         }
-        return Reply.ok(preview + "\n" + consentAdvice(node, preview, approvals, status.governance()) + state)
+        return Reply.ok(node.describe(preview) + "\n" + consentAdvice(node, preview, approvals, status.governance())
+                        + state)
                 .with("id", id)
                 .with("executed", executed)
                 .with("preview", preview);
@@ -311,7 +312,7 @@ final class VoteCommand implements Remote {
         String copies = ids.stream()
                 .skip(1)
                 .map(copy -> "\n\nThe vote also applies to " + copy + ", which has the same calls.\n"
-                        + progress(copy, status))
+                        + progress(node, copy, status))
                 .collect(Collectors.joining());
         return new Reply(first.exit(), first.text() + copies, first.json()).with("ids", ids);
     }
@@ -340,30 +341,31 @@ final class VoteCommand implements Remote {
                 + "even after the decision, or its operator types:\n" + commands;
     }
 
-    private static String progress(Hash id, GovernanceStatus status) {
+    private static String progress(RunningNode node, Hash id, GovernanceStatus status) {
         return status.open().stream()
                 .filter(open -> open.id().equals(id))
                 .findFirst()
-                .map(open -> progress(open, status))
+                .map(open -> progress(node, open, status))
                 .orElse("Proposal " + id + " is no longer open.");
     }
 
     /** The votes on an open proposal, and the command that a governor would run next. */
-    private static String progress(OpenProposal open, GovernanceStatus status) {
+    private static String progress(RunningNode node, OpenProposal open, GovernanceStatus status) {
         Governance governance = status.governance();
         String opposed = open.objections().isEmpty() ? "" : "Opposed by " + names(open.objections(), governance) + ". ";
         String newcomers = ConfigChanges.incomingValidators(open.proposal().changes()).stream()
                 .map(Validator::name)
                 .collect(Collectors.joining(", "));
+        String vote = node.commandAtAnyNode("vote ");
         String next;
         if (open.runsFrom().isEmpty()) {
-            next = "To approve:\ntallystick vote ";
+            next = "To approve:\n" + vote;
         } else if (governance.delayMs() == 0 && !newcomers.isEmpty()) {
-            next = "It waits for " + newcomers + " to catch up. To cancel it:\ntallystick vote --oppose ";
+            next = "It waits for " + newcomers + " to catch up. To cancel it:\n" + vote + "--oppose ";
         } else if (governance.delayMs() > 0) {
-            next = "It runs from " + open.runsFrom().get() + ". To cancel it:\ntallystick vote --oppose ";
+            next = "It runs from " + open.runsFrom().get() + ". To cancel it:\n" + vote + "--oppose ";
         } else {
-            next = "It waits for a height, or reverts:\ntallystick vote ";
+            next = "It waits for a height, or reverts:\n" + vote;
         }
         return "Approved by " + names(open.approvals(), governance) + "; " + governance.threshold() + " are needed. "
                 + opposed + next + open.id();

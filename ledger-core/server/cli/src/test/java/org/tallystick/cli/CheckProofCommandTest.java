@@ -115,7 +115,7 @@ class CheckProofCommandTest {
     @Test
     void aRevertedCallCannotPaintASuccess() throws IOException {
         assertThat(verify(reverted, 4, "did NOT succeed"))
-                .contains("WritePage[page=1, text=\"\\u001b[2J", "\\\"]. \\u0020", "was reverted");
+                .contains("WritePage {\"page\":\"1\",\"text\":\"\\u001b[2J", "\\\"]. \\u0020", "was reverted");
     }
 
     @Test
@@ -238,7 +238,7 @@ class CheckProofCommandTest {
     void textInASuccessOrInTheStateIsEscapedToo() throws IOException {
         verify(succeeded, 0, "SUCCEEDED");
         assertThat(verify(ledger.prove(new Notebook.ReadPage(1)).join().resultOrThrow(), 0, "facts above"))
-                .contains("text=\"\\u001b[2J");
+                .contains("\"text\":\"\\u001b[2J");
     }
 
     @Test

@@ -232,6 +232,9 @@ final class CommandSyntax {
             } else if (type instanceof RecordType && (isComplete || args.size() > 2)) {
                 List<String> given = new ArrayList<>();
                 args.subList(2, args.size()).forEach(arg -> given.add("." + arg.split("=", -1)[0]));
+                if (args.get(0).equals("token") && args.get(1).equals("Transfer") && !given.contains(".memo")) {
+                    given.add(".memo"); // it may be omitted
+                }
                 takeFields("", type, given, problems);
                 given.forEach(path -> problems.add("there is no field " + path.substring(1)));
             }

@@ -50,7 +50,7 @@ class DevnetIT extends Terminal {
         launch("--check");
 
         assertThat(devnet.waitFor()).as(output()).isZero();
-        assertThat(output()).contains("node1 to node4", "$ curl ", "All 7 commands worked");
+        assertThat(output()).contains("node1 to node4", "$ curl ", "All 9 commands worked");
         assertThat(Path.of(printed("network in (.*)"))).doesNotExist();
     }
 
@@ -70,7 +70,7 @@ class DevnetIT extends Terminal {
         launch("-d", "n et", "--jar", "app.jar", "--load");
         awaitOutput("Released from app.jar: counter version 1");
         assertThat(typeIn("n et", "devnet")).contains("runs in", "already");
-        assertThat(shell("./tallystick status -d . 2>&1; true")).contains("name one of its nodes");
+        assertThat(shell("./tallystick status -d . 2>&1; true")).contains("node1: this node");
 
         governorsDecideByHand();
         shell("./tallystick devnet stop node4");
@@ -107,20 +107,46 @@ class DevnetIT extends Terminal {
         end(devnet::destroy);
     }
 
+    @Test
+    void transactionsAreListedAndStatusGivesAWorkingRemedyWhileNode1IsStopped() throws Exception {
+        launch("-d", "n et");
+        awaitOutput(READY);
+        shell("./tallystick call token Transfer asset=DEMO to=bob amount=5");
+        awaitOutput("node1  token.Transfer  succeeded");
+
+        shell("./tallystick devnet stop node1");
+        String transfer = "./tallystick call token Transfer asset=DEMO to=bob --key accounts/alice.p12 amount=";
+        await().atMost(PATIENCE)
+                .until(() -> shell(transfer + "2000000 2>&1; true").contains("InsufficientBalance"));
+        awaitOutput("alice  token.Transfer  reverted: InsufficientBalance: alice has 1000000 DEMO, but needs");
+        assertThat(shell("./tallystick show transaction " + printed("Block \\d+  (\\w{64})  alice")))
+                .contains("\"asset\":\"DEMO@node1\",\"to\":\"bob\"");
+
+        String remedy = "./tallystick devnet start node1";
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(shell("./tallystick status; true"))
+                        .contains("node2: this node", "`" + remedy + "`", "`./tallystick -d node1 status`")
+                        .doesNotContain("`tallystick"));
+        assertThat(shell(remedy)).contains("node1 is running");
+        assertThat(shell("./tallystick -d node1 status; true")).contains("node1: this node");
+        assertThat(output()).containsOnlyOnce("node1  token.Transfer");
+        end(devnet::destroy);
+    }
+
     private static String remedyIn(String message) {
         assertThat(message).contains("./tallystick devnet start");
         return message.substring(message.lastIndexOf("./tallystick"));
     }
 
     private void governorsDecideByHand() throws Exception {
-        String proposal =
-                shell("./tallystick -d node1 propose call kv SetOwner store=team owner=" + printed("alice +(\\w{64})"));
+        String proposal = shell("./tallystick -d node1 propose call kv SetOwner store=team owner=alice");
+        assertThat(proposal).contains("./tallystick -d NODE vote ");
         String id = proposal.substring(proposal.lastIndexOf(' ') + 1).strip();
         for (String node : List.of("node2", "node3")) {
             until("n et", node, "vote", id);
             shell("./tallystick -d " + node + " vote " + id);
         }
-        assertThat(typeIn("n et/node3", "kv", "access", "team")).contains("Owner:  " + printed("alice +(\\w{64})"));
+        assertThat(typeIn("n et/node3", "kv", "access", "team")).contains("Owner:  alice");
         assertThat(shell("./tallystick -d node3 kv put team a b --key accounts/alice.p12"))
                 .contains("Final in block");
     }
@@ -143,9 +169,7 @@ class DevnetIT extends Terminal {
             assertThat(output()).contains("Ready:", "node1 to node5").doesNotContain(":" + busy.getLocalPort());
         }
         until("n et", "node4", "query counter Total", "7");
-        String balance = "query token BalanceOf asset=" + printed("DEMO is\\s+(\\w{64})") + " account="
-                + printed("bob +(\\w{64})");
-        assertThat(shell("./tallystick -d node1 " + balance)).isEqualTo("1000000 DEMO");
+        until("n et", "node5", "query token BalanceOf asset=DEMO account=bob", "1000000 DEMO");
 
         end(this::pressCtrlC);
         assertThat(devnet.exitValue()).as(output()).isZero();
@@ -161,6 +185,7 @@ class DevnetIT extends Terminal {
 
         assertThat(typeIn("n et", "devnet", "add", "--validator")).contains("leave out --validator");
         assertThat(shell("./tallystick devnet add")).contains("node2 is running");
+        until("n et", "node2", "query token BalanceOf asset=DEMO account=bob", "1000000 DEMO");
         shell("./tallystick -d node1 call counter Add times=3");
         until("n et", "node2", "query counter Total", "3");
         assertThat(typeIn("n et/node1", "call", "counter", "Add", "times=0")).contains("add something");

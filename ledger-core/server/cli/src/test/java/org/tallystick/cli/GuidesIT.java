@@ -211,10 +211,7 @@ class GuidesIT extends Terminal {
             case "join" -> assertThat(output).contains("Your card is in it unchanged");
             case "keys" -> note(args.contains("--new") ? "CLERK" : "ACCOUNT", "account (\\w{64})", output);
             case "propose" -> note("ID", "tallystick vote (\\w{64})", output);
-            case "call" -> {
-                note("TRANSACTION", "as transaction (\\w{64})", output);
-                note("ASSET", "Result:\\s+(\\w{64})", output);
-            }
+            case "call" -> note("TRANSACTION", "as transaction (\\w{64})", output);
             default -> {}
         }
     }

@@ -57,7 +57,7 @@ class HelpTest extends Terminal {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"anchor", "contract", "kv", "log", "poll", "recover", "store", "tenant"})
+    @ValueSource(strings = {"anchor", "contract", "kv", "log", "poll", "recover", "show", "store", "tenant"})
     void aGroupWithoutACommandFailsWithItsUsage(String group) {
         Typed typed = type("a", group);
 

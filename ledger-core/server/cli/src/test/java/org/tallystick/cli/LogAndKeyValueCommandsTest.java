@@ -218,7 +218,8 @@ class LogAndKeyValueCommandsTest extends Terminal {
         ok("a", "log prove audit 2 bytes.proof");
         assertThat(ok("a", "check-proof bytes.proof --genesis a/genesis.json --json"))
                 .contains("has entry 2", "bytes: 00ff", "\"verdict\":\"PROVEN\"");
-        assertThat(ok("a", "check-proof absent.proof --genesis a/genesis.json")).contains("key=fee/a]: nothing");
+        assertThat(ok("a", "check-proof absent.proof --genesis a/genesis.json"))
+                .contains("\"key\":\"fee/a\"}: nothing");
     }
 
     private void theGatewayServesTheSame(GatewayCaller http) throws Exception {

@@ -109,7 +109,7 @@ class ProveCommandTest {
                 .transactionId();
 
         assertThat(prove("bell.proof " + rung.toHex(), Exit.OK)).contains("bell.proof.schemas");
-        assertThat(check("bell.proof")).contains("Ring[times=3]");
+        assertThat(check("bell.proof")).contains("Ring {\"times\":\"3\"}");
 
         Path schemas = directory.resolve("bell.proof.schemas");
         Files.writeString(schemas, Files.readString(schemas, ISO_8859_1).replace("times", "euros"), ISO_8859_1);

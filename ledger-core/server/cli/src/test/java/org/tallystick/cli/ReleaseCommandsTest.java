@@ -179,7 +179,7 @@ class ReleaseCommandsTest extends Terminal {
 
         until("a", "query fee Percent", "3");
         until("a", "status", "Active:     counter 1");
-        fails("call fee Waive", Exit.REJECTED, "tallystick: Owed[percent=3]");
+        fails("call fee Waive", Exit.REJECTED, "tallystick: Owed {\"percent\":3}");
         assertThat(member("value", "a", "call counter Add times=10")).isEqualTo("10");
         assertThat(ok("a", "propose call counter Add times=5 --dry-run")).contains("10 -> 15");
     }

@@ -43,7 +43,6 @@ import org.tallystick.contract.approvals.ApprovalsContract.PrepareOrder;
 import org.tallystick.contract.approvals.ApprovalsContract.Run;
 import org.tallystick.contract.approvals.ApprovalsContract.Step;
 import org.tallystick.contract.approvals.ApprovalsContract.StepResult;
-import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
@@ -123,7 +122,9 @@ class SeveralCallsTest {
         assertThat(output).contains("Answer to call 2:").doesNotContain("call 1");
         run("prove both.proof " + output.replaceFirst("(?s).*transaction (\\w+).*", "$1"), Exit.OK);
         assertThat(run("check-proof both.proof --genesis genesis.json", Exit.OK))
-                .contains("call 1, of notebook: WritePage[page=1, text=first]", "call 2, of token: Issue[symbol=EUR");
+                .contains(
+                        "call 1, of notebook: WritePage {\"page\":\"1\",\"text\":\"first\"}",
+                        "call 2, of token: Issue {\"symbol\":\"EUR\"");
     }
 
     @Test
@@ -132,7 +133,7 @@ class SeveralCallsTest {
         String balance = "query token BalanceOf asset=" + TokenContract.assetId(account, "NOK") + " account=";
 
         assertThat(run(issue + "logg", Exit.USAGE)).contains("to: the ledger has no contract logg");
-        assertThat(run(balance + "token", Exit.USAGE)).contains("64 hexadecimal digits, or contract:NAME");
+        assertThat(run(balance + "token", Exit.USAGE)).contains("64 hexadecimal digits, contract:NAME");
         run(issue + "token", Exit.OK);
 
         assertThat(run(balance + TokenContract.ID.account(), Exit.OK)).contains("3 NOK");
@@ -197,7 +198,7 @@ class SeveralCallsTest {
 
         String newest = run(history + " --limit 1", Exit.OK);
 
-        assertThat(newest).contains("from " + account, "\"111 OLD\"").doesNotContain("\"1 OLD\"");
+        assertThat(newest).contains("from developer", "\"111 OLD\"").doesNotContain("\"1 OLD\"");
         assertThat(run(history + newest.replaceFirst("(?s).*add( --after \\S+).*", "$1"), Exit.OK))
                 .contains("\"1 OLD\"")
                 .doesNotContain("\"111 OLD\"", "--after");
@@ -232,7 +233,8 @@ class SeveralCallsTest {
             reports.add(run("check-proof " + file + " --genesis genesis.json", verdict.exitCode));
         }
 
-        assertThat(reports.get(0)).contains("a step of an order", "call 1, of notebook: WritePage[page=9", "succeeded");
+        assertThat(reports.get(0))
+                .contains("a step of an order", "call 1, of notebook: WritePage {\"page\":\"9\"", "succeeded");
         assertThat(reports.get(1)).contains("none of its calls had an effect").doesNotContain("succeeded");
     }
 
@@ -318,6 +320,6 @@ class SeveralCallsTest {
 
         await().atMost(Duration.ofMinutes(2))
                 .until(() -> ledger.state().schemas().containsKey("timer")
-                        && run("query timer Ringer", Exit.OK).contains(BatchContract.KEEPER.toString()));
+                        && run("query timer Ringer", Exit.OK).contains("contract:batch"));
     }
 }

@@ -1,0 +1,50 @@
+package org.tallystick.cli;
+
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.tallystick.api.Health;
+import org.tallystick.api.Health.Cause;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerService;
+import org.tallystick.node.Setting;
+
+/**
+ * Rewrites the commands in the remedies of a devnet's node as they are typed in the devnet's directory.
+ *
+ * @param self the name of the node
+ */
+record DevnetRemedies(String self) implements LedgerService {
+    /** Matches a quoted command, with an optional loss code (group 1) and its arguments (group 2). */
+    private static final Pattern COMMAND =
+            Pattern.compile("`(?:" + Setting.DECLARE_LOSS.variable() + "=(\\S+) )?tallystick ([^`]+)`");
+
+    /** The findings about this node whose remedies have commands for other nodes, except for the start. */
+    private static final Set<Cause> FOR_OTHERS = Set.of(Cause.NO_QUORUM, Cause.NOT_ADMITTED, Cause.SUSPENDED);
+
+    /** Stands for a node that the user selects. */
+    static final String ANY_NODE = "NODE";
+
+    @Override
+    public String remedy(Health.Finding finding) {
+        String subject = finding.peer()
+                .map(peer -> DevnetDirectory.isNodeName(peer) ? peer : ANY_NODE)
+                .orElse(self);
+        String target = finding.peer().isEmpty() && FOR_OTHERS.contains(finding.cause()) ? ANY_NODE : subject;
+        return COMMAND.matcher(finding.remedy()).replaceAll(command -> {
+            String lossOption =
+                    command.group(1) == null ? "" : " " + DevnetCommand.DECLARE_LOSS + "=" + command.group(1);
+            String typed = command.group(2).equals("run")
+                    ? DevnetDirectory.command("start", List.of(subject)) + lossOption
+                    : DevnetDirectory.commandAt(target, command.group(2));
+            return Matcher.quoteReplacement("`" + typed + "`");
+        });
+    }
+
+    @Override
+    public void start(Ledger ledger) {}
+
+    @Override
+    public void close() {}
+}

@@ -1,0 +1,272 @@
+package org.tallystick.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.Projection;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.internal.schema.ValueJson;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
+import org.tallystick.model.MaxItems;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+import org.tallystick.projection.SqlProjection;
+import org.tallystick.schema.FieldType;
+
+/** Names of accounts and assets, and the {@code show} commands, on a node with a projection. */
+@Timeout(300)
+@Tag("slow")
+class BrowsingCommandsTest {
+    private static final PrivateKey BOB = PrivateKey.generate(new SecureRandom());
+    private static final PrivateKey STRANGER = PrivateKey.generate(new SecureRandom());
+
+    @TempDir
+    private static Path directory;
+
+    private static RunningNode node;
+    private static AccountId own;
+
+    /** Pays one unit from its own account to each recipient. */
+    public static final class Payroll extends RecordContract {
+        public record Line(Hash asset, AccountId to) {}
+
+        public record Pay(@MaxItems(4) List<Line> lines) implements Call<Void> {}
+
+        public Payroll() {
+            super("payroll", 1);
+            voidCall(Pay.class, (pay, context) -> {
+                for (Line line : pay.lines()) {
+                    context.call(new TokenContract.Transfer(line.asset(), line.to(), Amount.of(1)));
+                }
+            });
+        }
+    }
+
+    @BeforeAll
+    static void open() {
+        NodeSettings settings = new NodeSettings(
+                "",
+                Map.of(
+                        Setting.DIRECTORY,
+                        directory.toString(),
+                        Setting.LISTEN,
+                        "127.0.0.1:0",
+                        Setting.ADDRESS_BOOK,
+                        "bob=" + idOf(BOB),
+                        Setting.DEVELOPMENT,
+                        "true"));
+        Ledger ledger = settings.addServices(
+                        settings.builder(List.of(new Payroll())), Optional.of(SqlProjection.embedded(directory)))
+                .open();
+        ledger.ready().join();
+        node = new RunningNode(ledger, settings);
+        own = settings.client(ledger).id();
+    }
+
+    @AfterAll
+    static void close() {
+        node.ledger().close();
+    }
+
+    private static AccountId idOf(PrivateKey key) {
+        return AccountCodec.idOf(key.publicKey());
+    }
+
+    private static String run(String commandLine, Exit expected) {
+        StringWriter output = new StringWriter();
+        int code = new TallystickCli(CallerFiles.in(directory), Map.of(), output, output, Optional.of(node))
+                .execute(commandLine.split(" "));
+        assertThat(code).as("%s", output).isEqualTo(expected.ordinal());
+        return output.toString().strip();
+    }
+
+    private static String ok(String commandLine) {
+        return run(commandLine, Exit.OK);
+    }
+
+    private static String idIn(String output) {
+        return output.replaceFirst("(?s).*as transaction (\\w+).*", "$1");
+    }
+
+    /** Returns the asset's id once the projection has it. */
+    private static Hash issue(PrivateKey issuer, String symbol) {
+        node.ledger()
+                .account(issuer)
+                .call(new TokenContract.Issue(symbol, own, Amount.of(7)))
+                .join();
+        Projection projection = node.ledger().service(Projection.class).orElseThrow();
+        await().atMost(Duration.ofMinutes(2)).until(() -> projection.lag().blocks() == 0);
+        return TokenContract.assetId(idOf(issuer), symbol);
+    }
+
+    @Test
+    void aTransferTakesNamesAndIsShownWithThemButNotInJson() {
+        ok("call token Issue symbol=DEMO to=developer amount=100 + token Transfer asset=DEMO to=bob amount=1");
+        String id = idIn(ok("call token Transfer asset=DEMO to=bob amount=5 memo=text:rent"));
+
+        assertThat(ok("query token BalanceOf asset=DEMO account=bob")).isEqualTo("6 DEMO");
+        assertThat(ok("history token assets DEMO")).contains("from developer", "\"issuer\":\"developer\"");
+        assertThat(ok("show transaction " + id))
+                .contains(
+                        own + " (developer)",
+                        "token.Transfer {\"asset\":\"DEMO@developer\",\"to\":\"bob\",\"amount\":\"5 DEMO\",\"memo\":\"text:rent\"}",
+                        "succeeded",
+                        "token.Transferred {");
+        assertThat(ok("show transaction --json " + id))
+                .contains(idOf(BOB).toString(), "\"memo\":\"72656e74\"", "SUCCEEDED")
+                .doesNotContain("bob", "DEMO", "developer");
+        assertThat(ok("show account bob")).contains("6 DEMO, issued by developer");
+        assertThat(ok("show account developer")).contains(id + "  developer  token.Transfer  succeeded");
+    }
+
+    @Test
+    void aSymbolNeverSelectsAmongSeveralAssetsOrAStrangersAsset() {
+        Hash ofStranger = issue(STRANGER, "EUR");
+        String balance = "query token BalanceOf account=developer asset=";
+        assertThat(run(balance + "EUR", Exit.USAGE)).contains("no issuer that this node knows", ofStranger.toHex());
+
+        Hash ofBob = issue(BOB, "EUR");
+        assertThat(run("call token Burn amount=1 asset=EUR", Exit.USAGE))
+                .contains("EUR is ambiguous", ofBob + "  EUR@bob", ofStranger + "  EUR@" + idOf(STRANGER));
+        ok("call token Burn amount=1 asset=EUR@bob");
+
+        assertThat(ok(balance + ofBob)).isEqualTo("6 EUR");
+        assertThat(ok(balance + "EUR@" + idOf(STRANGER))).isEqualTo("7 EUR");
+        assertThat(run(balance + "EUR@developer", Exit.USAGE)).contains("developer has issued no asset EUR");
+        assertThat(run(balance + "GBP", Exit.USAGE)).contains("asset: no account that this node knows", "GBP@ISSUER");
+    }
+
+    @Test
+    void aFloodOfAssetsWithOneSymbolGivesAShortError() {
+        IntStream.range(0, 15).forEach(unused -> issue(PrivateKey.generate(new SecureRandom()), "USD"));
+        issue(BOB, "USD");
+
+        assertThat(run("history token assets USD", Exit.USAGE))
+                .contains("USD@bob")
+                .hasLineCount(11);
+    }
+
+    @Test
+    void namesWorkInsideListsAndNestedCallsAreShown() {
+        ok("call token Issue symbol=PAY to=contract:payroll amount=9");
+
+        String id = idIn(ok("call payroll Pay lines=[{\"asset\":\"PAY\",\"to\":\"bob\"}]"));
+
+        assertThat(ok("show transaction " + id))
+                .contains("Nested calls: payroll > token.Transfer", "\"from\":\"contract:payroll\",\"to\":\"bob\"");
+        assertThat(ok("show transaction --json " + id)).contains("\"calls\":[{\"depth\":1,\"caller\":\"payroll\"");
+        assertThat(run("call payroll Pay lines=[{\"asset\":\"PAY\",\"to\":\"rob\"}]", Exit.USAGE))
+                .contains("lines: ", "no account has this name", "such as bob, developer");
+    }
+
+    @Test
+    void bytesStateTheirNotation() {
+        ok("call token Issue symbol=MEMO to=developer amount=9");
+        String transfer = "call token Transfer asset=MEMO to=bob amount=1 memo=";
+
+        assertThat(run(transfer + "cafe", Exit.USAGE))
+                .contains("memo: ", "put text: before", "[memo=text:TEXT|hex:HEX]");
+        assertThat(run(transfer + "hex:abc", Exit.USAGE)).contains("pairs of hexadecimal digits");
+        assertThat(ok("show transaction " + idIn(ok(transfer + "hex:cafe")))).contains("\"memo\":\"cafe\"");
+        assertThat(ok("show transaction " + idIn(ok(transfer + "text:\u001b[2J"))))
+                .contains("\"memo\":\"1b5b324a\"");
+    }
+
+    @ParameterizedTest
+    @EnumSource(FieldType.Basic.class)
+    void noTypeIsRejectedInTheWordsOfTheJdk(FieldType.Basic type) {
+        for (String text :
+                List.of("", "hello", "abc", "1:2", "ed25519:x", "ed25519:xy:z", "9".repeat(41), "P9999999999999999D")) {
+            try {
+                ValueJson.parse(type, text);
+            } catch (IllegalArgumentException e) {
+                assertThat(e).hasMessageMatching("(expected|a public key) .*");
+            }
+        }
+    }
+
+    @Test
+    void aRevertIsShownWithNamesAndABatchWithItsParts() {
+        ok("call token Issue symbol=FEW to=developer amount=1");
+        String call = "call kv Put store=s key=k content.text=\u001b[2J + token Transfer asset=FEW to=bob amount=2";
+        String reason = "call 2: InsufficientBalance: developer has 1 FEW, but needs 2 FEW.";
+
+        String failure = run(call, Exit.REJECTED);
+
+        assertThat(failure).contains(reason);
+        String shown = ok("show transaction " + idIn(failure));
+        assertThat(shown).contains("Part 1:       kv.Put", "\\u001b[2J", "reverted: " + reason);
+        assertThat(ok("show transaction --json " + idIn(failure)))
+                .contains("\"message\":\"" + own, "\"revertedPart\":1");
+        String height = shown.replaceFirst("(?s).*Block: +(\\d+).*", "$1");
+        String block = ok("show block " + height);
+        assertThat(block)
+                .contains("Proposer:     developer", idIn(failure) + "  developer  kv.Put + token.Transfer  reverted");
+        assertThat(ok("show block " + block.replaceFirst("(?s).*Hash: +(\\w+).*", "$1")))
+                .isEqualTo(block);
+    }
+
+    @Test
+    void aProposalKeepsIdsBesideNamesAndTheRoleIsListed() {
+        String grant = "propose call access GrantToGuest holder.role=payer holder.account=bob terms.upTo=unlimited";
+
+        assertThat(ok(grant + " holder.scope=north")).contains(idOf(BOB) + " (bob)");
+
+        assertThat(ok("show account bob"))
+                .contains("Roles:        payer for north")
+                .doesNotContain("no longer");
+        assertThat(ok("show account bob --json")).contains("\"name\":\"bob\"", "\"active\":true");
+    }
+
+    @Test
+    void whatIsUnknownOrMalformedIsExplained() {
+        assertThat(ok("show block")).contains("Block: ");
+        assertThat(ok("show block 0")).contains("Transactions: 0");
+        assertThat(run("show block 999999", Exit.UNKNOWN)).contains("not final on this node yet");
+        assertThat(run("show block " + Hash.ZERO, Exit.REJECTED)).contains("no block with that hash");
+        assertThat(run("show block first", Exit.USAGE)).contains("a block's height");
+        assertThat(run("show transaction " + Hash.ZERO, Exit.UNKNOWN)).contains("knows no transaction");
+        assertThat(run("show transaction abc", Exit.USAGE))
+                .contains("64 hexadecimal digits")
+                .doesNotContain("java.");
+        assertThat(run("show account rob", Exit.USAGE)).contains("no account has this name");
+    }
+
+    @Test
+    void aRoundOfTheDevnetsFeedIsBoundedAndEndsAtTheLastBlock() {
+        long from = node.ledger().head().height() + 1;
+        node.ledger()
+                .account(STRANGER)
+                .callInOrder(IntStream.range(0, 30)
+                        .mapToObj(unused -> new TokenContract.Issue("LOAD", own, Amount.of(1)))
+                        .toList())
+                .join();
+
+        assertThat(ok("show poll " + from)).hasLineCount(21).endsWith("more transactions; show block lists them.");
+        assertThat(ok("show poll --json " + from))
+                .contains("\"next\":\"" + (node.ledger().head().height() + 1) + "\"");
+    }
+}
