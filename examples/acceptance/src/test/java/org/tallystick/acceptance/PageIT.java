@@ -132,7 +132,7 @@ class PageIT extends InBrowser {
                 .click();
     }
 
-    private static void search(Page page, Object text) {
+    static void search(Page page, Object text) {
         page.fill("[type=search]", text.toString());
         page.press("[type=search]", "Enter");
     }

@@ -80,6 +80,7 @@ record ReleaseScreens(InBrowser browser, Ledger ledger, Page proposer, Page vote
     private void compare(String hash) throws IOException {
         go(proposer, "governance");
         see(proposer, hash);
+        browser.inspect(proposer, "release-proposal");
         proposer.getByText("Compare with your own build").click();
         see(proposer, "Build the reviewed source");
         choose(proposer, MorePets.class);

@@ -101,7 +101,8 @@ class TokenPageIT extends InBrowser {
             go(page, "accounts/" + new ContractId("till").account());
             see(page, "None: only the contract acts for this account");
             assertThat(page.locator("main dd a[href='#/contracts/till']")).hasText("till");
-            assertThat(page.locator("main a[href*='token/assets']")).hasText(Pattern.compile("^11.50\\sEUR \\(issuer"));
+            assertThat(page.locator("main a[href^='#/tokens/']").first())
+                    .hasText(Pattern.compile("^11.50\\sEUR \\(issuer"));
             inspect(page, "token-contract-account");
             page.context().close();
             dutch.context().close();

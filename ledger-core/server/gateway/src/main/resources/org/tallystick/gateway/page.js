@@ -4,7 +4,7 @@ import { refresh } from './js/page/actions.js';
 import { areUpdatesPaused, drawFrame, showConnection, showLostBlocks } from './js/page/frame.js';
 import { openClient } from './js/page/own-key.js';
 import { drawScreen } from './js/page/router.js';
-import { OWN_KEY, forgetAssets, hasStorage, readStatus, session } from './js/page/session.js';
+import { OWN_KEY, checkPersonalData, forgetAssets, hasStorage, readStatus, session } from './js/page/session.js';
 import { currentSignIn } from './js/page/common-sign-in.js';
 import { Key, LedgerError } from './tallystick.js';
 import { language } from './words.js';
@@ -100,6 +100,7 @@ async function openSession() {
   // Another key has other rights.
   delete session.status?.readableContracts;
   await readStatus(client);
+  await checkPersonalData();
   return client;
 }
 

@@ -16,6 +16,7 @@ import { signTransaction } from './signing.js';
  * @property {string} height of its block
  * @property {string} time of its block
  * @property {string} sender
+ * @property {number} [size] of the signed transaction, in bytes
  * @property {ContractRecord} call
  * @property {ContractRecord[]} events
  * @property {{payer: string, amount: string}} [fee] what it has paid

@@ -1,8 +1,8 @@
-// Resolves display names for accounts. Only governors and system accounts are shown without their id. Any other name is
-// chosen by a single party, so the id follows it in a style that a name cannot imitate.
+// Resolves display names for accounts. Only governors, system accounts and those in the node's address book are shown without
+// their id. Any other name is chosen by a single party, so the id follows it in a style that a name cannot imitate.
 import { accountOf, safeText } from '../../tallystick.js';
 import { el, fill, link, short } from './elements.js';
-import { isLimitedReader, mayRead, session, shownSchema } from './session.js';
+import { canBrowse, isLimitedReader, session, shownSchema } from './session.js';
 import { phrase } from './texts.js';
 
 /** @import { Child } from './elements.js' */
@@ -27,6 +27,16 @@ let hasApplicationNames = true;
  */
 export function accountName(id) {
   return session.names.get(id) ?? known.get(id)?.name;
+}
+
+/**
+ * @param {string} typed an id, or a name that is shown without an id, in any case
+ * @returns {string[]} the ids of the accounts that it can mean
+ */
+export function accountsNamed(typed) {
+  const text = typed.toLowerCase();
+  const named = [...session.names].filter(([, name]) => name.toLowerCase() === text);
+  return /^[0-9a-f]{64}$/.test(text) ? [text] : named.map(([id]) => id);
 }
 
 /**
@@ -88,8 +98,7 @@ async function rowsOf(contract, table, id) {
 /** @returns {Promise<Map<string, string>>} the organisation of each node, by the node's account */
 async function nodeAccounts() {
   /** @type {{organisations?: {name: string, nodes: {key: string}[]}[]} | undefined} */
-  const directory =
-    shownSchema('members') && mayRead('members') && (await session.client.query('members', 'AllMembers'));
+  const directory = canBrowse('members') && (await session.client.query('members', 'AllMembers'));
   const accounts = new Map();
   for (const { name, nodes } of directory?.organisations ?? []) {
     for (const { key } of nodes) {
@@ -131,8 +140,7 @@ async function findName(id, ofApplication) {
   if (nodes.accounts.has(id)) {
     return phrase('accountName.node', { organisation: nodes.accounts.get(id) });
   }
-  const hasOffices = shownSchema('approvals') && mayRead('approvals');
-  const office = hasOffices && (await session.client.query('approvals', 'OfficeOf', { account: id }));
+  const office = canBrowse('approvals') && (await session.client.query('approvals', 'OfficeOf', { account: id }));
   if (office) {
     return phrase('accountName.office', { office: [office.role, office.scope].filter(Boolean).join(', ') });
   }

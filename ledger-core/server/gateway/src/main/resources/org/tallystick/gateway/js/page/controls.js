@@ -65,7 +65,7 @@ function tidyHex(typed) {
  * @param {{hint?: string, parse?: (typed: string) => unknown, suggestions?: string[][]}} [options]
  * @returns {Control}
  */
-function textField(name, attributes, { hint, parse = (typed) => typed, suggestions = [] } = {}) {
+export function textField(name, attributes, { hint, parse = (typed) => typed, suggestions = [] } = {}) {
   const hasSuggestions = suggestions.length > 0;
   const list = hasSuggestions
     ? el('datalist', { id: `known-${suggestionLists++}` }, optionElements(suggestions))

@@ -31,6 +31,7 @@ const FIELDS = ['input', 'select', 'textarea'];
 
 const MAX_UNSHORTENED_LENGTH = 16;
 const SHORT_ID_LENGTH = 8;
+const COPIED_MILLIS = 2_000;
 
 /**
  * @param {Child} child
@@ -201,4 +202,30 @@ export function quotedNames(names) {
 export function short(id) {
   const beginning = `${id.replace('ed25519:', '').slice(0, SHORT_ID_LENGTH)}…`;
   return el('code', { title: id }, id.length > MAX_UNSHORTENED_LENGTH ? beginning : id);
+}
+
+/**
+ * An id or a hash with a button that copies it. Browsers offer no clipboard on an insecure origin, so it has no button there.
+ * @param {string} id
+ * @param {Child} [shown] by default the whole id
+ * @returns {Child}
+ */
+export function copyable(id, shown = el('code', id)) {
+  if (!navigator.clipboard) {
+    return shown;
+  }
+  const button = el('button.copy', { type: 'button' });
+  /** @param {boolean} isCopied */
+  const showState = (isCopied) => {
+    button.title = t(isCopied ? 'common.copied' : 'common.copy');
+    button.ariaLabel = `${button.title} ${id.slice(0, SHORT_ID_LENGTH)}`;
+    button.classList.toggle('copied', isCopied);
+  };
+  button.onclick = async () => {
+    await navigator.clipboard.writeText(id);
+    showState(true);
+    setTimeout(showState, COPIED_MILLIS, false);
+  };
+  showState(false);
+  return el('span.copyable', el('span', shown), button);
 }

@@ -1,8 +1,8 @@
 // The header and footer shared by all screens, including header notices.
 import { language } from '../../words.js';
 import { output } from './actions.js';
-import { el, fill, link, note } from './elements.js';
-import { linkTo, session, shownSchema } from './session.js';
+import { copyable, el, fill, link, note } from './elements.js';
+import { canBrowse, isLimitedReader, linkTo, mayRead, session } from './session.js';
 import { sharedSignInBar } from './sign-in-bar.js';
 import { t } from './texts.js';
 
@@ -65,16 +65,21 @@ function languageButton() {
   return el('button', { lang: other, onclick }, name);
 }
 
+/** Offers only what the ledger uses and the reader may read. */
 function navigation() {
   return el(
     'nav',
     link('overview', t('overview.title')),
     link('blocks', t('blocks.title')),
+    session.status.readableContracts?.length !== 0 && link('transactions', t('transactions.title')),
+    (!isLimitedReader() || canBrowse('token')) && link('accounts', t('accounts.title')),
+    canBrowse('token') && link('tokens', t('tokens.title')),
     link('contracts', t('contracts.title')),
-    link('governance', t('governance.title')),
+    session.status.governors.length > 0 && mayRead('governance') && link('governance', t('governance.title')),
     link('nodes', t('nodes.title')),
-    shownSchema('staking') && link('stake', t('stake.title')),
-    shownSchema('attachments') && [link('data', t('privacy.title')), link('me', t('myData.title'))],
+    canBrowse('staking') && link('stake', t('stake.title')),
+    session.offersPrivacy && link('data', t('privacy.title')),
+    session.offersOwnData && link('me', t('myData.title')),
     link('key', t('key.title')),
     session.status?.hasApplication && el('a', { href: 'app/' }, t('frame.application')),
   );
@@ -92,7 +97,11 @@ function pauseButton() {
 
 function footerRow() {
   const { chainId } = session.client;
-  const ledgerId = el('span', `${t('frame.ledgerId')}: `, el('a', { href: linkTo(chainId) }, el('code', chainId)));
+  const ledgerId = el(
+    'span',
+    `${t('frame.ledgerId')}: `,
+    copyable(chainId, el('a', { href: linkTo(chainId) }, el('code', chainId))),
+  );
   const links = [link('proof', t('proof.fileTitle')), link('trust', t('trust.title'))];
   return el('div.row.between', ledgerId, links, pauseButton());
 }

@@ -38,7 +38,7 @@ export function findingsNote(findings, heading = t('release.refused')) {
  */
 export function reviewOf({ code, size, difference, problems }) {
   return [
-    facts([t('release.hash'), el('code', code)], [t('release.size'), size == null ? null : byteSize(size)]),
+    facts([t('common.hash'), el('code', code)], [t('common.size'), size == null ? null : byteSize(size)]),
     problems.length > 0 ? findingsNote(problems) : el('p', t('release.checked')),
     difference.length > 0 && [el('h3', t('release.difference')), lines(difference)],
   ];

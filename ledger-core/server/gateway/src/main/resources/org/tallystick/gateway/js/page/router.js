@@ -4,6 +4,7 @@ import { nameAccountsOnScreen } from './account-names.js';
 import { el, fill } from './elements.js';
 import { ledgerName, main, markCurrentTab } from './frame.js';
 import { accountScreen } from './screens/account.js';
+import { accountsScreen } from './screens/accounts.js';
 import { blockScreen } from './screens/block.js';
 import { blocksScreen } from './screens/blocks.js';
 import { contractScreen } from './screens/contract.js';
@@ -21,7 +22,9 @@ import { compareScreen, releaseScreen } from './screens/release.js';
 import { rowsScreen } from './screens/rows.js';
 import { searchScreen } from './screens/search.js';
 import { stakeScreen } from './screens/stake.js';
+import { tokenScreen, tokensScreen } from './screens/tokens.js';
 import { transactionScreen } from './screens/transaction.js';
+import { transactionsScreen } from './screens/transactions.js';
 import { trustScreen } from './screens/trust.js';
 
 /** @import { Child } from './elements.js' */
@@ -38,8 +41,12 @@ const SCREENS = new Map(
     overview: overviewScreen,
     blocks: blocksScreen,
     'blocks/*': blockScreen,
+    transactions: transactionsScreen,
     'transactions/*': transactionScreen,
+    accounts: accountsScreen,
     'accounts/*': accountScreen,
+    tokens: tokensScreen,
+    'tokens/*': tokenScreen,
     contracts: contractsScreen,
     'contracts/*': contractScreen,
     'contracts/*/*': rowsScreen,

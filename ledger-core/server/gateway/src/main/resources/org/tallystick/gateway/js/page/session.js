@@ -25,6 +25,7 @@ import { findText, t } from './texts.js';
  * @property {ValidatorStatus[]} validators
  * @property {number} quorum
  * @property {{name: string, account: string}[]} governors
+ * @property {{name: string, account: string}[]} [accountNames] the node's address book
  * @property {Peer[]} peers
  * @property {Quota[]} quotas
  * @property {string} pending the number of waiting transactions
@@ -41,6 +42,8 @@ import { findText, t } from './texts.js';
  * @property {Client} client
  * @property {Key} [key] this browser's
  * @property {Status} status
+ * @property {boolean} [offersPrivacy] whether the menu has that screen
+ * @property {boolean} [offersOwnData] likewise
  * @property {boolean} [isOffline] whether the connection to the gateway is lost
  * @property {Record<'active' | 'coming', {name: string, code?: string}[]> | null} [versions] of the contracts
  * @property {string} governorsAccount under which the governors act together
@@ -155,13 +158,10 @@ export async function readStatus(client) {
   session.contractAccounts = new Map(accounts.map((account, place) => [account, contracts[place]]));
 
   session.status.governors.sort((first, second) => first.name.localeCompare(second.name));
-  session.names = new Map([
-    [session.governorsAccount, t('value.allGovernors')],
-    [session.keeperAccount, t('value.keeper')],
-  ]);
-  for (const { account, name } of session.status.governors) {
-    session.names.set(account, name);
-  }
+  // The ledger's names replace those of the address book.
+  const named = [...(session.status.accountNames ?? []), ...session.status.governors];
+  session.names = new Map(named.map(({ account, name }) => [account, name]));
+  session.names.set(session.governorsAccount, t('value.allGovernors')).set(session.keeperAccount, t('value.keeper'));
   for (const [account, contract] of session.contractAccounts) {
     if (!isBuiltIn(contract)) {
       session.names.set(account, `contract:${contract}`);
@@ -192,6 +192,40 @@ export function mayRead(contract) {
   return session.status?.readableContracts?.includes(contract) ?? true;
 }
 
+/**
+ * Whether the ledger has a contract, and the reader may read it.
+ * @param {string} contract
+ */
+export function canBrowse(contract) {
+  return Boolean(shownSchema(contract)) && mayRead(contract);
+}
+
+/**
+ * Whether a contract declares personal data, or an attachment has been registered. Never fails.
+ * @returns {Promise<boolean>}
+ */
+async function usesAttachments() {
+  if (!shownSchema('attachments')) {
+    return false;
+  }
+  if ([...session.client.contracts.values()].some(({ personal }) => personal?.length)) {
+    return true;
+  }
+  // This query returns the ledger-wide totals for any id.
+  const fields = { node: session.governorsAccount };
+  const tasks = await session.client.query('attachments', 'CustodianTasksOf', fields).catch(() => null);
+  return Number(tasks?.totals.entries) > 0;
+}
+
+/** Finds out which screens about personal data are of use to the reader. Never fails. */
+export async function checkPersonalData() {
+  const isUsed = await usesAttachments();
+  // The status does not tell whether a limited reader has the scope `personal`, so this asks for an empty page.
+  const askOwnData = () => session.client.get('/v1/me', { after: 'f'.repeat(64) }).then(Boolean, () => false);
+  session.offersPrivacy = isUsed && mayRead('attachments');
+  session.offersOwnData = isUsed && (!isLimitedReader() || (await askOwnData()));
+}
+
 /** @param {string} [account] by default the reader's */
 export function isGovernor(account = session.key?.account) {
   return session.status.governors.some((governor) => governor.account === account);
@@ -202,7 +236,7 @@ export function isGovernor(account = session.key?.account) {
  * @param {string} asset its id
  */
 export async function lookUpAsset(asset) {
-  if (provenAssets.has(asset) || !shownSchema('token') || !mayRead('token')) {
+  if (provenAssets.has(asset) || !canBrowse('token')) {
     return;
   }
   const claimed = await session.client.query('token', 'AssetOf', { asset });

@@ -4,7 +4,7 @@ import { revertMessage } from '../client/records.js';
 import { entriesOf, keyTypeOf } from '../client/values.js';
 import { safeText } from '../../tallystick.js';
 import { accountLink } from './account-names.js';
-import { badge, commas, el, facts, lines, link, note, short } from './elements.js';
+import { badge, commas, copyable, el, facts, lines, link, note, short } from './elements.js';
 import { date, decimalNumber, lengthOfTime, month, number, quantity, time } from './formats.js';
 import { contentType, fieldsOf, inRecord, label, quantityField, title, withShownUnit } from './labels.js';
 import { isBuiltIn, session, shownSchema } from './session.js';
@@ -48,7 +48,7 @@ function showText(text) {
  */
 function showHex(hex, { whole }) {
   const name = session.assets.get(hex);
-  const asset = name ? link(`contracts/token/assets?where=key:eq:${hex}`, name) : null;
+  const asset = name ? link(`tokens/${hex}`, name) : null;
   return whole ? [asset && [asset, ' '], el('code', hex)] : (asset ?? short(hex));
 }
 
@@ -306,6 +306,16 @@ export function statusBadge(tone, status) {
 }
 
 /**
+ * The outcome of a final transaction. An order's failed step counts as a revert, although its transaction succeeds.
+ * @param {string} status
+ * @param {Receipt} receipt
+ */
+export function outcomeBadge(status, { events }) {
+  const outcome = stepEvent('StepFailed', events) ? 'REVERTED' : status;
+  return statusBadge(outcome === 'SUCCEEDED' ? 'good' : 'bad', outcome);
+}
+
+/**
  * Describes a call, followed by its first nested calls.
  * @param {ContractRecord} call
  * @param {Receipt['parts']} parts
@@ -380,6 +390,16 @@ export function detailsLink(id) {
   return link(`transactions/${id}`, t('common.details'));
 }
 
+/** @param {string} id */
+export function transactionLink(id) {
+  return copyable(id, link(`transactions/${id}`, short(id)));
+}
+
+/** @param {number | undefined} hidden how many transactions the gateway has withheld from this reader */
+export function hiddenNote(hidden) {
+  return hidden ? note('warn', phrase('hidden.transactions', { count: number(hidden) })) : null;
+}
+
 /**
  * A list of final transactions, each with a summary.
  * @param {{id: string, status: string, detail?: string, receipt: Receipt}[]} transactions
@@ -390,8 +410,5 @@ export function stories(transactions, hidden) {
     story(status, receipt, detail),
     el('small', time(receipt.time), ' · ', detailsLink(id)),
   ]);
-  if (!hidden) {
-    return lines(items, t('common.nothingYet'));
-  }
-  return [items.length > 0 && lines(items), note('warn', phrase('hidden.transactions', { count: number(hidden) }))];
+  return [(items.length > 0 || !hidden) && lines(items, t('common.nothingYet')), hiddenNote(hidden)];
 }

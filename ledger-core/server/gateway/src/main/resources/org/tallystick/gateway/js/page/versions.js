@@ -78,7 +78,7 @@ export function pendingVersions({ coming, missing }) {
     Number(height) > 0
       ? el('p', phrase('contracts.coming', { version, height: number(height) }))
       : el('p', phrase('versions.coming', { version })),
-    code && facts([t('release.hash'), el('code', code)]),
+    code && facts([t('common.hash'), el('code', code)]),
     announcedBy.length > 0
       ? el('p', phrase('versions.announced', tally))
       : el('p', phrase('versions.unannounced', { quorum })),

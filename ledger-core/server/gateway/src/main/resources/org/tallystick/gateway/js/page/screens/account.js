@@ -1,38 +1,46 @@
-// The account screen: keys, roles, balances, and the events that can reference the account.
+// The account screen: keys, balances, roles, history, and the events that can reference the account.
 import { accountName, lookUpNames } from '../account-names.js';
-import { live, problem } from '../actions.js';
 import { columnsOf } from '../columns.js';
-import { card, commas, el, facts, lines, link } from '../elements.js';
-import { inRecord, provenAssets, title } from '../labels.js';
-import { isGovernor, isLimitedReader, read, session, shownSchema } from '../session.js';
+import { card, commas, copyable, disclosure, el, facts, lines, link } from '../elements.js';
+import { provenAssets, title } from '../labels.js';
+import { liveList } from '../paging.js';
+import { canBrowse, isGovernor, isLimitedReader, mayRead, read, session } from '../session.js';
 import { phrase, t } from '../texts.js';
+import { tokenAmount, tokenLink, transfersCard } from '../tokens.js';
 import { show } from '../values.js';
+import { readTransactions, transactionTable } from './transactions.js';
 
 /** @import { Schema } from '../../../tallystick.js' */
 /** @import { Child } from '../elements.js' */
 /** @import { AddressParameters, Screen } from '../router.js' */
+/** @import { TransferSource } from '../tokens.js' */
+
+const LATEST_TRANSACTIONS = 10;
+
+/** @type {TransferSource[]} */
+const TRANSFERS = [
+  { event: 'Transferred', field: 'from', label: 'token.sent' },
+  { event: 'Transferred', field: 'to', label: 'token.received' },
+  { event: 'Issued', field: 'to', label: 'token.issued' },
+  { event: 'Burned', field: 'from', label: 'token.burned' },
+];
 
 /** @param {string} id */
 async function identityCard(id) {
   /** @type {{keys?: {keys: string[], threshold: number}, organisation?: string}} */
-  const { keys: record, organisation } = await read(`accounts/${id}`);
+  const { keys: record, organisation } = isLimitedReader() ? {} : await read(`accounts/${id}`);
   const contract = session.contractAccounts.get(id);
-  const withoutRecord = t(contract ? 'account.noKeys' : 'account.firstKey');
+  const withoutRecord = isLimitedReader() ? t('hidden.contract') : t(contract ? 'account.noKeys' : 'account.firstKey');
   const identity = facts(
-    [t('common.id'), el('code', id)],
+    [t('common.id'), copyable(id)],
     [t('common.contract'), contract && link(`contracts/${contract}`, contract)],
     [t('account.knownAs'), session.names.has(id) ? null : accountName(id)],
     [t('common.organisation'), organisation || null],
     [t('account.governor'), isGovernor(id) ? t('common.yes') : null],
-    [t('account.keys'), record ? lines(record.keys.map((key) => el('code', key))) : withoutRecord],
+    [t('account.keys'), record ? lines(record.keys.map((key) => copyable(key))) : withoutRecord],
     [t('account.threshold'), record?.threshold],
   );
   return card(null, identity);
-}
-
-/** @param {Parameters<typeof problem>[0]} error */
-function problemIfLimited(error) {
-  return isLimitedReader() ? card(null, problem(error)) : Promise.reject(error);
 }
 
 /** @param {{key: {role: string, scope: string}, value: {upTo: string, until: string}}} row */
@@ -47,28 +55,42 @@ function roleLine({ key, value }) {
 
 /** @param {{key: {asset: string}, value: string}} row */
 function balanceLine({ key, value }) {
-  const amount = show(null, inRecord({ type: 'amount', unit: '{asset}' }, key), value);
+  const amount = tokenAmount(key.asset, value);
   const symbol = provenAssets.get(key.asset)?.symbol;
   const issuer = symbol && session.assets.get(key.asset)?.slice(symbol.length); // the amount has the symbol
-  return issuer
-    ? link(`contracts/token/assets?where=key:eq:${key.asset}`, amount, issuer)
-    : [amount, ' · ', show(null, { type: 'hash' }, key.asset)];
+  return issuer ? link(`tokens/${key.asset}`, amount, issuer) : [amount, ' · ', tokenLink(key.asset)];
 }
 
 /**
- * An account's rows in a built-in contract's table; nothing if the ledger does not have that contract.
+ * An account's rows in a built-in contract's table; nothing if the reader cannot browse that contract.
  * @param {string} id
  * @param {{heading: string, contract: string, table: string, line: (row: any) => Child}} source
  */
 async function rowsCard(id, { heading, contract, table, line }) {
-  if (!shownSchema(contract)) {
+  if (!canBrowse(contract)) {
     return null;
   }
-  const rowLines = async () => {
-    const { rows } = await read(`contracts/${contract}/rows/${table}`, { where: `key.account:eq:${id}` });
-    return lines(rows.map(line));
-  };
-  return card(heading, await live(rowLines));
+  const where = `key.account:eq:${id}`;
+  const list = await liveList(
+    () => read(`contracts/${contract}/rows/${table}`, { where }),
+    ({ rows, next }) => [
+      lines(rows.map(line)),
+      next && el('p', link(`contracts/${contract}/${table}?where=${where}`, t('rows.showAll'))),
+    ],
+  );
+  return card(heading, list);
+}
+
+/** @param {string} account */
+async function sentCard(account) {
+  const list = await liveList(
+    () => readTransactions({ account, limit: LATEST_TRANSACTIONS }),
+    (page) => [
+      transactionTable(page),
+      page.next && el('p', link(`transactions?account=${account}`, t('rows.showAll'))),
+    ],
+  );
+  return card(t('account.sent'), list);
 }
 
 /**
@@ -88,11 +110,13 @@ function eventLinks(schema, id) {
 
 /** @param {string} id */
 function eventsCard(id) {
-  const linksByContract = [...session.client.contracts.values()].map((schema) => {
-    const links = eventLinks(schema, id);
-    return [schema.contract, links.length > 0 ? commas(links) : null];
-  });
-  return card(t('account.findIn'), facts(...linksByContract));
+  const linksByContract = [...session.client.contracts.values()]
+    .filter(({ contract }) => mayRead(contract))
+    .map((schema) => {
+      const links = eventLinks(schema, id);
+      return [schema.contract, links.length > 0 ? commas(links) : null];
+    });
+  return el('section.folded', disclosure(t('account.findIn'), facts(...linksByContract)));
 }
 
 /**
@@ -102,11 +126,14 @@ function eventsCard(id) {
  */
 export async function accountScreen(_parameters, id) {
   await lookUpNames([id]);
-  const content = [
-    await identityCard(id).catch(problemIfLimited),
-    await rowsCard(id, { heading: t('account.roles'), contract: 'access', table: 'holders', line: roleLine }),
-    await rowsCard(id, { heading: t('account.balances'), contract: 'token', table: 'balances', line: balanceLine }),
-    eventsCard(id),
-  ];
+  const identity = await identityCard(id);
+  const [balances, roles, transfers, sent] = await Promise.all([
+    rowsCard(id, { heading: t('account.balances'), contract: 'token', table: 'balances', line: balanceLine }),
+    rowsCard(id, { heading: t('account.roles'), contract: 'access', table: 'holders', line: roleLine }),
+    canBrowse('token') && transfersCard(TRANSFERS, id, { isAccount: true }),
+    sentCard(id),
+  ]);
+  const holdings = balances && roles ? el('div.halves.level', balances, roles) : [balances, roles];
+  const content = [identity, holdings, transfers, sent, eventsCard(id)];
   return { title: session.names.get(id) ?? t('common.account'), content };
 }

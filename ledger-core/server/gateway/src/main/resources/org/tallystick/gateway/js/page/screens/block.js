@@ -1,6 +1,6 @@
 // One block, with its proof and its transactions.
-import { card, el, facts, link } from '../elements.js';
-import { blockLink, number, time } from '../formats.js';
+import { card, copyable, el, facts, link } from '../elements.js';
+import { byteSize, number, time } from '../formats.js';
 import { proofCard } from '../proofs.js';
 import { read, session } from '../session.js';
 import { phrase, t } from '../texts.js';
@@ -15,10 +15,14 @@ function headerCard(block) {
   const header = facts(
     [t('common.time'), time(block.time)],
     [t('blocks.madeBy'), block.proposer || null],
-    [t('common.id'), el('code', block.hash)],
-    [t('block.previous'), height > 0 ? blockLink(height - 1) : null],
+    [t('common.size'), block.size && byteSize(block.size)],
+    [t('common.hash'), copyable(block.hash)],
+    [t('block.parent'), height > 0 ? copyable(block.parent) : null],
+    [t('block.stateRoot'), copyable(block.stateRoot)],
   );
-  return card(null, header);
+  const previous = height > 0 && link(`blocks/${height - 1}`, t('block.previous'));
+  const next = height < Number(session.status.head.height) && link(`blocks/${height + 1}`, t('block.next'));
+  return card(null, header, el('p.row', previous, next));
 }
 
 /**
@@ -31,7 +35,7 @@ export async function blockScreen({ index = '0' }, heightOrHash) {
   const nextIndex = Number(index) + transactions.length + (hidden ?? 0);
   const hasMore = nextIndex < block.transactionCount;
   const transactionsCard = card(
-    `${t('blocks.transactions')} (${number(block.transactionCount)})`,
+    `${t('transactions.title')} (${number(block.transactionCount)})`,
     nextIndex > Number(index) && stories(transactions, hidden),
     hasMore && el('p', link(`blocks/${heightOrHash}?index=${nextIndex}`, t('common.nextPage'))),
   );

@@ -60,7 +60,7 @@ function missingPreview(failure) {
  * @param {EncodedCall} encoded
  * @returns {Promise<ContractRecord>}
  */
-async function decodeProposed({ contract, call }) {
+export async function decodeProposed({ contract, call }) {
   try {
     return decodeCall(await session.client.schema(contract), fromHex(call));
   } catch {

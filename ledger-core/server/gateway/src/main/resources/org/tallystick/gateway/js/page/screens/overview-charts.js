@@ -47,7 +47,7 @@ async function activityChart() {
     title: t('activity.title'),
     axis: t('common.time'),
     labels: starts.map((start) => format.format(start)),
-    series: [{ name: t('blocks.transactions'), values: counts }],
+    series: [{ name: t('transactions.title'), values: counts }],
     summary: phrase('activity.summary', values).join(''),
   });
 }
@@ -68,7 +68,7 @@ async function finalityChart() {
     title: t('finality.title'),
     axis: t('finality.title'),
     labels: [...bounds.map((bound) => `≤${bound}`), `>${bounds.at(-1)}`],
-    series: [{ name: t('blocks.transactions'), values: finalityCounts(counts) }],
+    series: [{ name: t('transactions.title'), values: finalityCounts(counts) }],
     summary: phrase('finality.summary', values).join(''),
   });
 }

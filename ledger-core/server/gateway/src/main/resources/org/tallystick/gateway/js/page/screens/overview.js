@@ -26,7 +26,7 @@ function readRightsCard() {
 
 async function recentTransactions() {
   const { transactions, hidden } = await read('transactions', { limit: RECENT_TRANSACTIONS });
-  return stories(transactions, hidden);
+  return [stories(transactions, hidden), transactions.length > 0 && el('p', link('transactions', t('rows.showAll')))];
 }
 
 /** @returns {Promise<Screen>} */

@@ -1,33 +1,48 @@
-// Resolves a height, id or name, and navigates to its screen.
-import { accountLink } from '../account-names.js';
-import { card, el } from '../elements.js';
-import { lookUpAsset, read, session, shownSchema } from '../session.js';
+// Resolves a height, id, name or symbol. It opens the only match, or lists several.
+import { assetId } from '../../client/assets.js';
+import { accountLink, accountsNamed } from '../account-names.js';
+import { FORBIDDEN } from '../actions.js';
+import { card, copyable, el, link, note, table } from '../elements.js';
+import { PAGE_SIZE } from '../paging.js';
+import { canBrowse, isLimitedReader, lookUpAssetsIn, read, session, shownSchema } from '../session.js';
 import { phrase, t } from '../texts.js';
+import { tokenRows } from '../tokens.js';
+import { ABSENT } from '../values.js';
 
 /** @import { LedgerError } from '../../../tallystick.js' */
+/** @import { QueryParameters } from '../../client/connection.js' */
 /** @import { AddressParameters, Screen } from '../router.js' */
 
+/** @typedef {{path: string, kind: string, name: string | undefined, id?: string}} Match */
+
 const ID = /^[0-9a-f]{64}$/;
+const SYMBOL = /^[A-Z][A-Z\d.-]{0,31}$/;
 
 /** Allows thousands separators, as displayed by the block explorer. */
 const HEIGHT = /^\d[\d.,]{0,17}$/;
 
 const NOT_FOUND = 404;
 
+/** The tables and events that show that an account is in use, each with its contract and field. */
+const TRACES = [
+  ['token', 'balances', 'key.account'],
+  ['access', 'holders', 'key.account'],
+  ['token', 'Transferred', 'value.to'],
+];
+
+function hasProjection() {
+  return session.status.projectionLag != null;
+}
+
 /**
- * @param {string} path both of the gateway and of a screen
- * @returns {Promise<string | null>} the path, if the gateway has it
+ * @param {string} path of the gateway
+ * @param {QueryParameters} [parameters]
+ * @returns {Promise<any>} null if it does not exist, or is hidden for this reader
  */
-async function ifExists(path) {
-  try {
-    await read(path);
-    return path;
-  } catch (error) {
-    if (/** @type {LedgerError} */ (error).status === NOT_FOUND) {
-      return null;
-    }
-    throw error;
-  }
+function readIfVisible(path, parameters) {
+  return read(path, parameters).catch((/** @type {LedgerError} */ error) =>
+    error.status === NOT_FOUND || (error.status === FORBIDDEN && isLimitedReader()) ? null : Promise.reject(error),
+  );
 }
 
 /** @param {string} text in lower case */
@@ -40,29 +55,116 @@ function namesANode(text) {
   );
 }
 
+/** @param {string} id */
+async function isUsedAccount(id) {
+  const record = await readIfVisible(`accounts/${id}`);
+  if (record?.keys || record?.organisation) {
+    return true;
+  }
+  for (const [contract, name, field] of TRACES.filter(([owner]) => hasProjection() && canBrowse(owner))) {
+    const { rows } = await read(`contracts/${contract}/rows/${name}`, { where: `${field}:eq:${id}`, limit: 1 });
+    if (rows.length > 0) {
+      return true;
+    }
+  }
+  return (await read('transactions', { account: id, limit: 1 })).transactions.length > 0;
+}
+
 /**
- * @param {string} text in lower case
+ * Accounts come last, because anybody can send tokens to the id of a block or a transaction.
+ * @param {string} id
  * @returns {Promise<string | null>} the path of a screen
  */
-async function find(text) {
-  const [account] = [...session.names].find(([id, name]) => id === text || name.toLowerCase() === text) ?? [];
-  if (account) {
-    return `accounts/${account}`;
+async function findId(id) {
+  if (session.names.has(id) || session.contractAccounts.has(id)) {
+    return `accounts/${id}`;
   }
-  if (shownSchema(text)) {
-    return `contracts/${text}`;
-  }
-  if (namesANode(text)) {
+  if (namesANode(id)) {
     return 'nodes';
   }
-  if (ID.test(text)) {
-    await lookUpAsset(text);
-    if (session.assets.has(text)) {
-      return `contracts/token/assets?where=key:eq:${text}`;
-    }
-    return (await ifExists(`blocks/${text}`)) ?? ifExists(`transactions/${text}`);
+  await lookUpAssetsIn({ asset: id });
+  if (session.assets.has(id)) {
+    return `tokens/${id}`;
   }
-  return HEIGHT.test(text) ? ifExists(`blocks/${text.replace(/\D/g, '')}`) : null;
+  for (const path of [`blocks/${id}`, `transactions/${id}`]) {
+    if (await readIfVisible(path)) {
+      return path;
+    }
+  }
+  return (await isUsedAccount(id)) ? `accounts/${id}` : null;
+}
+
+/**
+ * The tokens of named issuers come first. They are derived from the symbol if the projection is absent, or if other
+ * tokens with that symbol could crowd them out.
+ * @param {string} symbol
+ * @returns {Promise<{matches: Match[], hasMore?: boolean}>}
+ */
+async function findTokens(symbol) {
+  if (!SYMBOL.test(symbol) || !canBrowse('token')) {
+    return { matches: [] };
+  }
+  const page = hasProjection() && (await tokenRows('assets', { where: `value.symbol:eq:${symbol}`, limit: PAGE_SIZE }));
+  const listed = page ? page.rows.map(({ key }) => key) : [];
+  // The number of lookups is limited, so the address book comes last.
+  const issuers = [...session.names.keys()].reverse();
+  const derived = await Promise.all(issuers.map((issuer) => assetId(issuer, symbol)));
+  const ofNamedIssuers = derived.filter((id) => !page || page.next || listed.includes(id));
+  for (const assets of [ofNamedIssuers, listed]) {
+    await lookUpAssetsIn(assets.map((asset) => ({ asset })));
+  }
+  const matches = [...new Set([...ofNamedIssuers, ...listed])]
+    .filter((id) => session.assets.has(id) || listed.includes(id))
+    .map((id) => ({ path: `tokens/${id}`, kind: t('token.title'), name: session.assets.get(id) ?? id, id }));
+  return { matches, hasMore: Boolean(page && page.next) };
+}
+
+/**
+ * @param {string} text in lower case
+ * @returns {Promise<Match[]>}
+ */
+async function findNames(text) {
+  const block = HEIGHT.test(text) && `blocks/${text.replace(/\D/g, '')}`;
+  const accounts = accountsNamed(text).map((id) => ({
+    path: `accounts/${id}`,
+    kind: t('common.account'),
+    name: session.names.get(id),
+    id,
+  }));
+  const others = [
+    block && (await readIfVisible(block)) && { path: block, kind: t('common.block'), name: text },
+    shownSchema(text) && { path: `contracts/${text}`, kind: t('common.contract'), name: text },
+    namesANode(text) && { path: 'nodes', kind: t('search.node'), name: text },
+  ];
+  return [...accounts, ...others.filter(Boolean)];
+}
+
+/** @param {Match[]} matches */
+function matchTable(matches) {
+  const rows = matches.map(({ path, kind, name, id }) => [link(path, name), kind, id ? copyable(id) : ABSENT]);
+  return table(t('frame.search'), [t('common.name'), t('form.kind'), t('common.id')], rows);
+}
+
+/**
+ * @param {string} typed
+ * @returns {Promise<string | Screen['content']>} the path of the only match, or else what to show
+ */
+async function search(typed) {
+  const text = typed.toLowerCase();
+  const hidden = isLimitedReader() && el('p.soft', t('search.hidden'));
+  if (ID.test(text)) {
+    return (await findId(text)) ?? card(null, phrase('search.unusedId', { account: accountLink(text) }), hidden);
+  }
+  const symbol = typed.toUpperCase();
+  const tokens = await findTokens(symbol);
+  const matches = [...(await findNames(text)), ...tokens.matches];
+  if (matches.length === 0) {
+    const partial = !hasProjection() && canBrowse('token') && el('p.soft', t('search.noProjection'));
+    return card(null, phrase('search.noMatch', { text: el('bdi', typed) }), partial, hidden);
+  }
+  const warning = tokens.matches.length > 0 && note('warn', t('tokens.hint'));
+  const more = tokens.hasMore && el('p', link(`tokens?symbol=${symbol}`, t('rows.showAll')));
+  return matches.length === 1 ? matches[0].path : [warning, card(null, matchTable(matches), more)];
 }
 
 /**
@@ -70,15 +172,11 @@ async function find(text) {
  * @returns {Promise<Screen>}
  */
 export async function searchScreen({ q: typed = '' }) {
-  const title = t('frame.search');
-  const text = typed.trim().toLowerCase();
-  const path = await find(text);
-  if (path) {
-    location.replace(`#/${path}`);
-    return { title, content: null };
+  const { hash } = location;
+  const found = await search(typed.trim());
+  const isPath = typeof found === 'string';
+  if (isPath && location.hash === hash) {
+    location.replace(`#/${found}`);
   }
-  const advice = ID.test(text)
-    ? phrase('search.asAccount', { account: accountLink(text) })
-    : phrase('search.noMatch', { text: el('bdi', typed) });
-  return { title, content: card(null, advice) };
+  return { title: t('frame.search'), content: !isPath && found };
 }

@@ -1,16 +1,25 @@
-// One transaction: what it did, its proof, and all fields of its call and events.
+// One transaction: what it did, the tree of its calls and events, and its proof.
 import { stepEvent } from '../../client/orders.js';
 import { accountLink } from '../account-names.js';
-import { card, disclosure, el, facts, lines, link } from '../elements.js';
-import { blockLink, number, time } from '../formats.js';
+import { callTree } from '../call-tree.js';
+import { card, copyable, disclosure, el, facts, link } from '../elements.js';
+import { blockLink, byteSize, number, time } from '../formats.js';
 import { title } from '../labels.js';
 import { proofCard } from '../proofs.js';
-import { read, session, shownSchema } from '../session.js';
+import { lookUpAssetsIn, read, session, shownSchema } from '../session.js';
 import { phrase, t } from '../texts.js';
-import { fields, show, statusBadge, story } from '../values.js';
+import { fields, outcomeBadge, show, statusBadge, story, transactionLink } from '../values.js';
+import { decodeProposed } from './governance.js';
 
-/** @import { FinalTransaction, Receipt } from '../../../tallystick.js' */
+/** @import { ContractRecord, FinalTransaction, Receipt } from '../../../tallystick.js' */
+/** @import { CallNode } from '../call-tree.js' */
+/** @import { Child } from '../elements.js' */
 /** @import { AddressParameters, Screen } from '../router.js' */
+
+/**
+ * The calls that a transaction has made or proposed on behalf of its sender, an office or the governors.
+ * @typedef {Pick<Receipt, 'parts' | 'revertedPart'> & {remark?: Child}} Parts
+ */
 
 /**
  * A transaction that is pending or dropped.
@@ -20,7 +29,7 @@ function unfinishedCard({ id, status, detail }) {
   const known = facts(
     [t('transaction.outcome'), statusBadge('warn', status)],
     [t('common.details'), detail],
-    [t('common.id'), el('code', id)],
+    [t('common.id'), copyable(id)],
   );
   return card(null, known);
 }
@@ -44,78 +53,104 @@ function feeOf({ fee }) {
 /** @param {FinalTransaction & {detail?: string}} transaction */
 function outcomeCard({ id, status, detail, receipt }) {
   const { contract } = receipt.call;
-  const outcome = stepEvent('StepFailed', receipt.events) ? 'REVERTED' : status;
   const known = facts(
-    [t('transaction.outcome'), statusBadge(outcome === 'SUCCEEDED' ? 'good' : 'bad', outcome)],
+    [t('transaction.outcome'), outcomeBadge(status, receipt)],
     [t('common.time'), time(receipt.time)],
-    [t('transaction.sender'), accountLink(receipt.sender, { whole: true })],
+    [t('transaction.sender'), copyable(receipt.sender, accountLink(receipt.sender, { whole: true }))],
     [t('transaction.fee'), feeOf(receipt)],
     [t('common.contract'), link(`contracts/${contract}`, contract)],
     [t('common.answer'), receipt.parts || stepEvent('StepFailed', receipt.events) ? null : answerOf(receipt)],
     [t('common.block'), blockLink(receipt.height)],
-    [t('common.id'), el('code', id)],
+    [t('common.size'), receipt.size && byteSize(receipt.size)],
+    [t('common.id'), copyable(id)],
   );
   return card(null, el('div.lead', story(status, receipt, detail)), known);
 }
 
 /** @param {FinalTransaction} transaction */
 function transactionProofCard({ id, status, receipt }) {
-  const { sender, call, events, revert, revertedPart, revertPath, fee, height } = receipt;
+  const { sender, call, calls, events, revert, revertedPart, revertPath, fee, height } = receipt;
   const parts = receipt.parts?.map((part) => ({ call: part.call }));
   return proofCard(
-    { status, sender, call, parts, events, revert, revertedPart, revertPath, fee, height, time: receipt.time },
+    { status, sender, call, parts, calls, events, revert, revertedPart, revertPath, fee, height, time: receipt.time },
     () => session.client.proveTransaction(id),
     (proof) => el('div', phrase('proof.transaction', { story: story(proof.status, proof) })),
   );
 }
 
-/**
- * The calls of a batch in order, each with its fields and result.
- * @param {Receipt} receipt
- */
-function partsCard({ parts, revertedPart }) {
-  const items = parts?.map((part, place) => {
-    const { contract, name } = part.call;
-    const heading = el(
-      'strong',
-      phrase('transaction.part', { number: place + 1, name: title(shownSchema(contract), name) }),
-    );
-    const outcome = place === revertedPart && [' ', statusBadge('bad', 'REVERTED')];
-    const response = answerOf(part);
-    return [
-      el('p', heading, ' · ', link(`contracts/${contract}`, contract), outcome),
-      fields(part.call),
-      response !== null && el('p', `${t('common.answer')}: `, response),
-    ];
-  });
-  return items && card(t('transaction.parts'), lines(items));
+/** @param {ContractRecord} record */
+function nameOf({ contract, name }) {
+  return [title(shownSchema(contract), name), el('span.soft', ` · ${contract}`)];
 }
 
 /**
- * Adds the calls of a failed step. The receipt has no parts in that case, because the transaction itself succeeded.
- * @param {Receipt} receipt
- * @returns {Promise<Receipt>}
+ * @param {CallNode['children'][number]} node
+ * @param {Parts} batch
+ * @returns {HTMLElement}
  */
-async function withFailedStep(receipt) {
+function treeItem(node, batch) {
+  if ('event' in node) {
+    const summary = el('summary', phrase('transaction.event', { name: nameOf(node.event) }));
+    return el('li', el('details.event', summary, fields(node.event)));
+  }
+  const { call, part, caller, children } = node;
+  const name = [nameOf(call), caller && el('span.soft', ' ', phrase('transaction.calledBy', { caller }))];
+  const items = children.map((child) => treeItem(child, batch));
+  const subtree = items.length > 0 && el('ul.tree', items);
+  if (part === undefined) {
+    const heading = phrase('transaction.call', { name });
+    return el('li', call.value || call.encoded ? disclosure(heading, fields(call)) : el('p.call', heading), subtree);
+  }
+  const outcome = part === batch.revertedPart && [' ', statusBadge('bad', 'REVERTED')];
+  const summary = el('summary', phrase('transaction.part', { number: part + 1, name }), outcome);
+  const response = answerOf({ call, result: batch.parts?.[part].result });
+  const result = response !== null && el('p', `${t('common.answer')}: `, response);
+  return el('li', el('details', { open: '' }, summary, fields(call), result), subtree);
+}
+
+/**
+ * The calls of a proposal that the transaction has made or executed.
+ * @param {string} id of the transaction
+ * @param {Receipt} receipt
+ * @returns {Promise<Parts>}
+ */
+async function proposalParts(id, { call, events }) {
+  const executed = events.find(({ contract, name }) => contract === 'governance' && name === 'Executed');
+  const origin = executed?.value?.proposal ?? id;
+  const proposing = origin === id ? call : (await read(`transactions/${origin}`)).receipt.call;
+  const calls = await Promise.all(
+    (proposing.name === 'Propose' ? proposing.value.proposal.calls : []).map(decodeProposed),
+  );
+  await lookUpAssetsIn(calls.map(({ value }) => value));
+  const remark = executed
+    ? phrase('transaction.executed', { proposal: transactionLink(origin) })
+    : calls.length > 0 && t('transaction.onlyProposed');
+  return { parts: calls.map((proposed) => ({ call: proposed })), remark };
+}
+
+/**
+ * @param {string} id
+ * @param {Receipt} receipt
+ * @returns {Promise<Parts>}
+ */
+async function partsOf(id, receipt) {
+  if (receipt.call.contract === 'governance') {
+    return proposalParts(id, receipt).catch(() => ({})); // the proposal may be pruned, hidden or malformed
+  }
   const failure = stepEvent('StepFailed', receipt.events)?.value?.failure;
   if (!failure) {
     return receipt;
   }
+  // The receipt of a failed step has no parts, because the transaction itself succeeded.
   const { steps } = await session.client.readOrder([receipt.call.value?.step]).catch(() => ({ steps: [] })); // it may be malformed
-  return { ...receipt, parts: steps[0]?.map((call) => ({ call })), revertedPart: failure.call };
+  return { parts: steps[0]?.map((call) => ({ call })), revertedPart: failure.call };
 }
 
-/** @param {Receipt} receipt */
-function detailsCard({ call, events }) {
-  const titleOf = (/** @type {Receipt['call']} */ record) => title(shownSchema(record.contract), record.name);
-  const hasSeveralContracts = events.some(({ contract }) => contract !== events[0].contract);
-  const eventTitle = (/** @type {Receipt['call']} */ event) =>
-    phrase('transaction.event', { name: [titleOf(event), hasSeveralContracts && ` · ${event.contract}`] });
-  return card(
-    t('common.details'),
-    disclosure(phrase('transaction.call', { name: titleOf(call) }), fields(call)),
-    events.map((event) => disclosure(eventTitle(event), fields(event))),
-  );
+/** @param {FinalTransaction} transaction */
+async function callsCard({ id, receipt }) {
+  const batch = await partsOf(id, receipt);
+  const tree = callTree(receipt, batch.parts?.map(({ call }) => call) ?? []);
+  return card(t('transaction.parts'), batch.remark && el('p', batch.remark), el('ul.tree', treeItem(tree, batch)));
 }
 
 /**
@@ -126,12 +161,7 @@ function detailsCard({ call, events }) {
 export async function transactionScreen(_parameters, id) {
   const transaction = { ...(await read(`transactions/${id}`)), id }; // the proof must be for the requested id
   const content = transaction.receipt
-    ? [
-        outcomeCard(transaction),
-        partsCard(await withFailedStep(transaction.receipt)),
-        transactionProofCard(transaction),
-        detailsCard(transaction.receipt),
-      ]
+    ? [outcomeCard(transaction), transactionProofCard(transaction), await callsCard(transaction)]
     : unfinishedCard(transaction);
   return { title: t('common.transaction'), content };
 }
