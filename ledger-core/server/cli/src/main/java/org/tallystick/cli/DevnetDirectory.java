@@ -83,6 +83,7 @@ final class DevnetDirectory implements AutoCloseable {
     static DevnetDirectory lock(Optional<Path> given) throws IOException {
         Path path =
                 given.orElseGet(DevnetDirectory::temporaryPath).toAbsolutePath().normalize();
+        DevnetJvm.requireEncodable(path.toString(), WindowsText.systemCodePage());
         if (given.isEmpty()) { // fails if another user has taken the name
             Files.createDirectory(path);
         } else if (Files.exists(path)

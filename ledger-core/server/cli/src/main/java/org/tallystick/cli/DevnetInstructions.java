@@ -224,6 +224,7 @@ final class DevnetInstructions {
             shell.destroyForcibly();
             Files.deleteIfExists(out);
             Files.deleteIfExists(err);
+            Files.deleteIfExists(summary.directory().resolve(Shell.STEP_FILE));
         }
     }
 }

@@ -2,6 +2,7 @@ package org.tallystick.cli;
 
 import java.io.File;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,23 +31,28 @@ final class DevnetJvm {
 
     private DevnetJvm() {}
 
+    /** Throws unless {@code java} can be given a path. On Windows it reads its arguments in the system's code page. */
+    static void requireEncodable(String directory, Charset codePage) {
+        if (!codePage.newEncoder().canEncode(directory)) {
+            throw Exit.USAGE.because(directory + " has characters that the system's code page " + codePage
+                    + " lacks, so Java cannot start nodes there; name another directory with -d");
+        }
+    }
+
     /** Returns the command that runs the node in a directory. The node prints one line of JSON when it listens. */
     static ChildJvm.Command node(Path directory, Optional<String> lossCodes) {
-        List<String> arguments = List.of("run", RunCommand.SUPERVISED, "--json", "-d", directory.toString());
         ChildJvm.Command command = ChildJvm.command(TallystickCli.class)
                 .jvmOptions("-Xms64m", "-Xmx512m", "-Xmn32m")
                 .jvmOptions(inheritedOptions())
                 .withoutEnvironment(VARIABLE_PREFIX)
-                .arguments(arguments.toArray());
-        if (Shell.LOCAL == Shell.WINDOWS) {
-            command.environment(WindowsText.ARGUMENTS_VARIABLE, join(Shell.WINDOWS, arguments));
-        }
+                .arguments("run", RunCommand.SUPERVISED, "--json", "-d", directory);
         lossCodes.ifPresent(codes -> command.environment(Setting.DECLARE_LOSS.variable(), codes));
         return command;
     }
 
     /** Returns a shell script that runs the CLI, whatever the path and the environment of its caller. */
     static String launcherScript(Path devnet) {
+        String words = javaArguments().stream().map(Shell.POSIX::quote).collect(Collectors.joining(" "));
         return String.join(
                 "\n",
                 "#!/bin/sh",
@@ -57,7 +63,7 @@ final class DevnetJvm {
                 "unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS",
                 "export LC_ALL=C.UTF-8 " + DevnetDirectory.VARIABLE + "=" + Shell.POSIX.quote(devnet.toString()),
                 "umask 077",
-                "exec " + Shell.POSIX.quote(java()) + " " + join(Shell.POSIX, javaArguments()) + " \"$@\"\n");
+                "exec " + Shell.POSIX.quote(java()) + " " + words + " \"$@\"\n");
     }
 
     /**
@@ -124,9 +130,5 @@ final class DevnetJvm {
                 .filter(entry -> !entry.isEmpty())
                 .map(entry -> new File(entry).getAbsolutePath()) // on Windows, a Path cannot hold a wildcard
                 .collect(Collectors.joining(File.pathSeparator));
-    }
-
-    private static String join(Shell shell, List<String> words) {
-        return words.stream().map(shell::quote).collect(Collectors.joining(" "));
     }
 }

@@ -1,6 +1,8 @@
 package org.tallystick.cli;
 
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
@@ -18,7 +20,8 @@ enum Shell {
     /** The shell of this operating system. */
     static final Shell LOCAL = File.separatorChar == '\\' ? WINDOWS : POSIX;
 
-    private static final String SCRIPT_VARIABLE = "TALLYSTICK_SCRIPT";
+    /** The temporary batch file of {@link #processFor}. */
+    static final String STEP_FILE = "check.cmd";
 
     private final String changeDirectory;
     private final String workingDirectory;
@@ -48,14 +51,15 @@ enum Shell {
         return workingDirectory + name;
     }
 
-    /** Returns a process that changes to a directory, and runs a command there. */
-    ProcessBuilder processFor(Path directory, String command) {
+    /** Returns a process that changes to a directory, and runs a command there. It may write {@link #STEP_FILE} there. */
+    ProcessBuilder processFor(Path directory, String command) throws IOException {
         if (this == POSIX) {
             return new ProcessBuilder("sh", "-ec", changeTo(directory) + "\n" + command);
         }
-        // Java would change the quotes in an argument, and cmd reads a file in the console's code page.
-        ProcessBuilder process = new ProcessBuilder("cmd.exe", "/d", "/c", "%" + SCRIPT_VARIABLE + "%");
-        process.environment().put(SCRIPT_VARIABLE, changeTo(directory) + " && " + command);
+        // A variable carries the text: Java would change the quotes in an argument, and cmd reads a file in a code page.
+        Files.writeString(directory.resolve(STEP_FILE), "@%STEP%\r\n");
+        ProcessBuilder process = new ProcessBuilder("cmd.exe", "/d", "/c", localScript(STEP_FILE));
+        process.directory(directory.toFile()).environment().put("STEP", changeTo(directory) + " && " + command);
         return process;
     }
 }

@@ -1,6 +1,7 @@
 package org.tallystick.cli;
 
 import java.io.IOException;
+import java.net.SocketException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
@@ -11,7 +12,12 @@ final class UnixSockets {
     private UnixSockets() {}
 
     static ServerSocketChannel listen(UnixDomainSocketAddress address) throws IOException {
-        return ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address);
+        try {
+            return ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address);
+        } catch (UnsupportedOperationException e) {
+            throw new SocketException("this system has no Unix domain sockets, through which the CLI reaches a node;"
+                    + " Windows has them since Windows 10, version 1803, and Windows Server 2019");
+        }
     }
 
     /** Returns a channel that is not connected yet. */
