@@ -6,7 +6,7 @@ trap 'exit 1' HUP INT TERM
 
 # Ends the part: fail REASON
 fail() {
-    echo "FAILED: $1" >&2
+    printf 'FAILED: %s\n' "$1" >&2
     exit 1
 }
 
