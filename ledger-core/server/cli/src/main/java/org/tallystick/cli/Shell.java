@@ -56,7 +56,8 @@ enum Shell {
         if (this == POSIX) {
             return new ProcessBuilder("sh", "-ec", changeTo(directory) + "\n" + command);
         }
-        // A variable carries the text: Java would change the quotes in an argument, and cmd reads a file in a code page.
+        // A variable carries the text: Java would change the quotes in an argument, and cmd reads a file in a code
+        // page.
         Files.writeString(directory.resolve(STEP_FILE), "@%STEP%\r\n");
         ProcessBuilder process = new ProcessBuilder("cmd.exe", "/d", "/c", localScript(STEP_FILE));
         process.directory(directory.toFile()).environment().put("STEP", changeTo(directory) + " && " + command);
