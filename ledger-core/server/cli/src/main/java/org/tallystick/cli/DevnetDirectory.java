@@ -2,6 +2,7 @@ package org.tallystick.cli;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -458,10 +459,21 @@ final class DevnetDirectory implements AutoCloseable {
     /** Releases the ports and the directory. Call it after the nodes have stopped. */
     @Override
     public void close() throws IOException {
-        try (lock;
-                ports) {
-            if (isTemporary) {
-                AtomicFiles.deleteTree(path);
+        try (lock) {
+            ports.close();
+        }
+        if (isTemporary) { // last, since Windows does not delete a directory with an open file
+            delete();
+        }
+    }
+
+    /** Windows keeps the empty directory while it is the working directory of a terminal. */
+    private void delete() throws IOException {
+        try {
+            AtomicFiles.deleteTree(path);
+        } catch (FileSystemException e) {
+            if (!AtomicFiles.namesIn(path).isEmpty()) {
+                throw e;
             }
         }
     }
