@@ -122,7 +122,7 @@ test_running_devnet() {
     while IFS= read -r line; do typed "$change_directory && $line" .; done <commands.txt
     test_arguments
     typed "$change_directory && .\\tallystick devnet stop node1 node2" 'node2 has stopped'
-    for node in 1 2; do expect "$home/net/node$node/node.log" 'The node is closed'; done
+    for node in 1 2; do expect "$home/net/node$node/node.log" 'closed locally: SHUTTING_DOWN'; done
     wineserver -k
     wait "$devnet" || true
     wineserver -p
