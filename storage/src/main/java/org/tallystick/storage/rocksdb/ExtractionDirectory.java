@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,12 +24,15 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A directory remains if its process is killed while loading, and always on Windows, which cannot delete a loaded library.
  * Each load therefore deletes the directories that the same user has left. A process locks its directory before it extracts the
- * library, and until it has loaded it; so a directory with a library and a free lock is no longer needed.
+ * library, and until it has loaded it; so a directory with a library and a free lock is no longer needed. Only those
+ * two files are ever deleted, so a directory that merely has a similar name loses nothing.
  */
 final class ExtractionDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(ExtractionDirectory.class);
     private static final String PREFIX = "tallystick-rocksdb";
-    private static final String LOCK = "lock";
+    private static final Pattern NAME = Pattern.compile(PREFIX + "[0-9]+");
+    private static final String LIBRARY_PREFIX = "librocksdbjni";
+    private static final String LOCK = "library.lock";
 
     /** A literal is one object for all class loaders. They take turns, since file locks belong to the whole process. */
     private static final Object PROCESS_MONITOR = "org.tallystick.storage.rocksdb.ExtractionDirectory";
@@ -71,7 +75,8 @@ final class ExtractionDirectory {
     private static boolean isLeftover(Path directory, UserPrincipal user) {
         try {
             // Another user could replace a directory of theirs with a link at any time.
-            if (!Files.getOwner(directory, NOFOLLOW_LINKS).equals(user)
+            if (!NAME.matcher(directory.getFileName().toString()).matches()
+                    || !Files.getOwner(directory, NOFOLLOW_LINKS).equals(user)
                     || !Files.isDirectory(directory, NOFOLLOW_LINKS)
                     || libraries(directory).isEmpty()) {
                 return false;
@@ -107,7 +112,8 @@ final class ExtractionDirectory {
 
     private static List<Path> libraries(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(file -> !file.endsWith(LOCK)).toList();
+            return files.filter(file -> file.getFileName().toString().startsWith(LIBRARY_PREFIX))
+                    .toList();
         }
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -45,7 +46,20 @@ class ExtractionDirectoryTest {
 
         start();
 
-        assertThat(library.resolveSibling("lock")).exists();
+        assertThat(library.resolveSibling("library.lock")).exists();
+    }
+
+    @Test
+    void a_ledger_with_a_similar_name_and_foreign_files_stay() throws IOException {
+        Path ledger = Files.createDirectory(temporary.resolve("tallystick-rocksdb2"));
+        Path lock = Files.createFile(ledger.resolve("lock"));
+        Path key = Files.createFile(ledger.resolve("node.key"));
+        Path note = Files.createFile(leftover("tallystick-rocksdb1").resolveSibling("note.txt"));
+        Path library = leftover("tallystick-rocksdb-demo");
+
+        start();
+
+        assertThat(List.of(lock, key, note, library)).allMatch(Files::exists);
     }
 
     @Test
@@ -105,7 +119,7 @@ class ExtractionDirectoryTest {
 
     private Path leftover(String name) throws IOException {
         Path directory = Files.createDirectory(temporary.resolve(name));
-        Files.createFile(directory.resolve("lock"));
+        Files.createFile(directory.resolve("library.lock"));
         return Files.createFile(directory.resolve(LIBRARY));
     }
 }
