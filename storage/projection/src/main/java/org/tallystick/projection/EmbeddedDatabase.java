@@ -73,8 +73,10 @@ final class EmbeddedDatabase extends DataSourceView implements CrashTracker {
     /** Creates the subdirectory if it is missing, and repairs a crashed database. */
     static EmbeddedDatabase in(Path parent) {
         Path own = LocalPaths.absolute(parent).resolve(NAME);
-        if (own.toString().contains(";")) {
-            throw new IllegalArgumentException("H2 cannot use a path with ';': " + parent);
+        for (Path name : own) { // H2 would read them as the start of a setting, and as a separator
+            if (name.toString().contains(";") || name.toString().contains("\\")) {
+                throw new IllegalArgumentException("H2 cannot use a folder with ';' or '\\' in its name: " + own);
+            }
         }
         try {
             AtomicFiles.createOwnerOnlyDirectory(own); // H2's file permissions follow the umask

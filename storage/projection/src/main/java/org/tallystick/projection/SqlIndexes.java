@@ -30,7 +30,8 @@ final class SqlIndexes {
             Optional<String> column = table.columnOf(field);
             if (column.isEmpty()) {
                 continue;
-            } else if (paths.indexOf(field.path()) == 0) {
+            }
+            if (paths.indexOf(field.path()) == 0) {
                 List<String> columns = new ArrayList<>();
                 for (String path : paths) {
                     table.fields().stream()

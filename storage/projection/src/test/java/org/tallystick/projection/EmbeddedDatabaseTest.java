@@ -1,6 +1,7 @@
 package org.tallystick.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -26,6 +27,8 @@ import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
 import org.tallystick.fixtures.Town;
@@ -72,6 +75,17 @@ class EmbeddedDatabaseTest {
 
     private void crashAfter(String sql) throws SQLException {
         sql(sql + "; checkpoint sync; shutdown immediately");
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a backslash is the separator")
+    void aFolderThatH2WouldMisreadIsRejected() {
+        for (String name : List.of("a;b", "a\\b")) {
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> EmbeddedDatabase.in(directory.resolve(name)))
+                    .withMessageContaining(name);
+        }
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test
