@@ -121,7 +121,7 @@ final class AccountReport {
     private List<RecordValue> keysIn(ContractId contract, String table, String what) {
         ProjectedRows rows = ProjectedRows.where(ledger, contract, table, "key.account", account.toString(), MAX_ROWS);
         if (rows.hasMore()) {
-            notes.add("It may have more " + what + " than these.");
+            notes.add("It may have more " + what + " than these; the block explorer lists all.");
         }
         return rows.entries().stream()
                 .map(SchemaDecoder.Entry::key)
@@ -180,40 +180,39 @@ final class AccountReport {
         lines.addAll(rows(label, items.isEmpty() ? List.of("none") : items));
     }
 
-    /** No index leads from a sender to its transactions, so this reads the newest blocks. */
+    /** Blocks that the node has not executed itself are not in its index of senders, and are read one by one. */
     private void addTransactions() {
         List<TransactionReport> sent = new ArrayList<>();
-        long head = ledger.head().height();
-        long oldest = head + 1;
-        int read = 0;
-        while (oldest > Math.max(1, head + 1 - MAX_BLOCKS_READ)
-                && sent.size() < MAX_TRANSACTIONS
-                && read < MAX_TRANSACTIONS_READ) {
-            Optional<FinalBlock> block = ledger.chain().block(oldest - 1).join();
+        long height = seek(ledger.head().height());
+        int blocksRead = 0;
+        int transactionsRead = 0;
+        while (height > 0 && sent.size() < MAX_TRANSACTIONS) {
+            boolean mayRead = blocksRead++ < MAX_BLOCKS_READ && transactionsRead < MAX_TRANSACTIONS_READ;
+            Optional<FinalBlock> block = mayRead ? ledger.chain().block(height).join() : Optional.empty();
             if (block.isEmpty()) {
+                notes.add("Blocks before " + (height + 1) + " were not searched for its transactions.");
                 break;
             }
-            oldest--;
-            read += block.get().receipts().size();
-            for (int index = block.get().receipts().size() - 1; index >= 0 && sent.size() < MAX_TRANSACTIONS; index--) {
-                if (block.get()
-                        .block()
-                        .transactions()
-                        .get(index)
-                        .body()
-                        .sender()
-                        .equals(account)) {
-                    sent.add(new TransactionReport(node, printer, block.get(), index));
-                }
-            }
+            transactionsRead += block.get().receipts().size();
+            addSentIn(block.get(), sent);
+            height = seek(height - 1);
         }
         addList("Last sent", sent.stream().map(TransactionReport::lineWithBlock).toList());
         json.put(
                 "transactions",
                 sent.stream().map(TransactionReport::summaryAsJson).toList());
-        json.put("searchedFrom", Long.toString(oldest));
-        if (oldest > 1 && sent.size() < MAX_TRANSACTIONS) {
-            notes.add("Blocks before " + oldest + " were not searched for its transactions.");
+        json.put("searchedFrom", Long.toString(height + 1));
+    }
+
+    private long seek(long maxHeight) {
+        return ledger.chain().seekSender(account, maxHeight).join();
+    }
+
+    private void addSentIn(FinalBlock block, List<TransactionReport> sent) {
+        for (int index = block.receipts().size() - 1; index >= 0 && sent.size() < MAX_TRANSACTIONS; index--) {
+            if (block.block().transactions().get(index).body().sender().equals(account)) {
+                sent.add(new TransactionReport(node, printer, block, index));
+            }
         }
     }
 }

@@ -242,6 +242,19 @@ class BrowsingCommandsTest {
     }
 
     @Test
+    void anAccountsTransactionIsFoundHoweverOldItIs() {
+        PrivateKey early = PrivateKey.generate(new SecureRandom());
+        issue(early, "OLD");
+        var stranger = node.ledger().account(STRANGER);
+        for (int block = 0; block < 1_001; block++) {
+            stranger.call(new TokenContract.Issue("NEW", idOf(STRANGER), Amount.of(1)))
+                    .join();
+        }
+
+        assertThat(ok("show account " + idOf(early))).contains("token.Issue").doesNotContain("not searched");
+    }
+
+    @Test
     void whatIsUnknownOrMalformedIsExplained() {
         assertThat(ok("show block")).contains("Block: ");
         assertThat(ok("show block 0")).contains("Transactions: 0");
