@@ -20,7 +20,7 @@ const { provenAssets } = await import('#gateway/js/page/labels.js');
 const { hadNoEffect } = await import('#gateway/js/page/proofs.js');
 const { checkAsSeen } = await import('#gateway/js/page/screens/governance.js');
 const { commissionOf, sharesFor } = await import('#gateway/js/page/screens/stake.js');
-const { read, session } = await import('#gateway/js/page/session.js');
+const { distinctNames, read, session } = await import('#gateway/js/page/session.js');
 const { findText, phrase } = await import('#gateway/js/page/texts.js');
 const { ABSENT, revertSentence, sentence, show, story } = await import('#gateway/js/page/values.js');
 
@@ -46,6 +46,21 @@ function placeholdersOf(texts) {
 
 test('English and Dutch have the same keys, with the same placeholders', () => {
   assert.deepEqual(placeholdersOf(NL), placeholdersOf(EN));
+});
+
+test('a name that two accounts have, or that looks like an id, is shown with the id', () => {
+  const [first, second, third, fourth] = ['a1', 'b2', 'c3', 'd4'].map((digits) => digits.repeat(32));
+  const names = distinctNames([
+    { account: first, name: 'alice' },
+    { account: third, name: 'supplier' },
+    { account: second, name: 'Alice' },
+    { account: third, name: 'Assen' },
+    { account: fourth, name: first },
+  ]);
+  assert.match(names.get(first), /^alice \(a1a1/);
+  assert.match(names.get(second), /^Alice \(b2b2/);
+  assert.equal(names.get(third), 'Assen');
+  assert.match(names.get(fourth), / \(d4d4/);
 });
 
 test('each text is used, and with values exactly if it has placeholders', () => {

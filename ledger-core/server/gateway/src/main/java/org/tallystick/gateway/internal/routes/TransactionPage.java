@@ -7,6 +7,7 @@ import java.util.function.BiPredicate;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.gateway.internal.access.TransactionFilter;
 import org.tallystick.gateway.internal.response.Documents.TransactionDocument;
+import org.tallystick.internal.codec.ReceiptCodec;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.Transaction;
 
@@ -17,7 +18,7 @@ import org.tallystick.model.Transaction;
  * page therefore depends on its content or size.
  */
 final class TransactionPage {
-    /** A page ends early once the calls and events of its transactions have this size. */
+    /** A page ends early once the calls and receipts of its transactions have this size. */
     private static final int MAX_BYTES = 512 << 10;
 
     /** The maximum number of transactions that one request skips, because they are hidden or do not match. */
@@ -56,10 +57,7 @@ final class TransactionPage {
         } else if (!criteria.test(body, receipt)) {
             unmatched++;
         } else {
-            bytes += body.call().size()
-                    + receipt.events().stream()
-                            .mapToInt(event -> event.data().size())
-                            .sum();
+            bytes += body.call().size() + ReceiptCodec.encode(receipt).size();
             shown.add(documents.transaction(block, index));
         }
     }

@@ -339,6 +339,13 @@ function readNestedCall(input) {
 }
 
 /** @param {ByteReader} input */
+function readNestedCalls(input) {
+  const calls = input.list(U8, () => readNestedCall(input));
+  check(calls.length > 0, 'a receipt without calls has version 1 or 2');
+  return calls;
+}
+
+/** @param {ByteReader} input */
 function readReceipt(input) {
   const parts = readParts(input, WITH_FEE + WITH_CALLS);
   return {
@@ -348,7 +355,7 @@ function readReceipt(input) {
     ...readOutcome(input),
     resources: input.bigUint(U64),
     events: input.list(U8, () => readRecord(input)),
-    ...((parts & WITH_CALLS) > 0 && { calls: input.list(U8, () => readNestedCall(input)) }),
+    ...((parts & WITH_CALLS) > 0 && { calls: readNestedCalls(input) }),
     salt: toHex(input.raw(SALT_SIZE)),
     ...((parts & WITH_FEE) > 0 && { fee: { payer: input.hash(), amount: String(input.bigUint(U64)) } }),
   };

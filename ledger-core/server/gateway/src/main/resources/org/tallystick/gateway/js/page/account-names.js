@@ -2,7 +2,7 @@
 // their id. Any other name is chosen by a single party, so the id follows it in a style that a name cannot imitate.
 import { accountOf, safeText } from '../../tallystick.js';
 import { el, fill, link, short } from './elements.js';
-import { canBrowse, isLimitedReader, session, shownSchema } from './session.js';
+import { canBrowse, givenNames, isLimitedReader, session, shownSchema } from './session.js';
 import { phrase } from './texts.js';
 
 /** @import { Child } from './elements.js' */
@@ -35,8 +35,9 @@ export function accountName(id) {
  */
 export function accountsNamed(typed) {
   const text = typed.toLowerCase();
-  const named = [...session.names].filter(([, name]) => name.toLowerCase() === text);
-  return /^[0-9a-f]{64}$/.test(text) ? [text] : named.map(([id]) => id);
+  const names = [...session.names, ...givenNames().map(({ account, name }) => [account, name])];
+  const named = names.filter(([, name]) => name.toLowerCase() === text).map(([id]) => id);
+  return /^[0-9a-f]{64}$/.test(text) ? [text] : [...new Set(named)];
 }
 
 /**

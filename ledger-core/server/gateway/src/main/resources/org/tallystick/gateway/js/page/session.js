@@ -72,6 +72,8 @@ const AUTHORITIES = `authorities${OF_THIS_LEDGER}`;
 
 const ISSUER_ID_LENGTH = 12;
 
+const LIKE_AN_ID = /^[0-9a-f]{8}/i;
+
 /** Per response. A single block's calls can name thousands of non-existent assets. */
 const MAX_ASSET_LOOKUPS = 24;
 
@@ -138,6 +140,31 @@ export function reconnect() {
   dispatchEvent(new Event('keychange'));
 }
 
+/** The names in the node's address book, and then those of the governors. An account can have several. */
+export function givenNames() {
+  return [...(session.status.accountNames ?? []), ...session.status.governors];
+}
+
+/**
+ * Chooses each account's last name. One that another account has too, or that looks like an id, gets the start of the id.
+ * @param {{account: string, name: string}[]} given
+ * @returns {Map<string, string>} by the id of an account
+ */
+export function distinctNames(given) {
+  /** @type {Map<string, Set<string>>} */
+  const owners = new Map();
+  for (const { account, name } of given) {
+    owners.set(name.toLowerCase(), (owners.get(name.toLowerCase()) ?? new Set()).add(account));
+  }
+  const isClear = (/** @type {string} */ name) => owners.get(name.toLowerCase())?.size === 1 && !LIKE_AN_ID.test(name);
+  return new Map(
+    given.map(({ account, name }) => [
+      account,
+      isClear(name) ? name : `${name} (${account.slice(0, ISSUER_ID_LENGTH)}…)`,
+    ]),
+  );
+}
+
 /**
  * Loads the node status into the session, and reloads the schemas if a version has changed.
  * @param {Client} client
@@ -158,9 +185,7 @@ export async function readStatus(client) {
   session.contractAccounts = new Map(accounts.map((account, place) => [account, contracts[place]]));
 
   session.status.governors.sort((first, second) => first.name.localeCompare(second.name));
-  // The ledger's names replace those of the address book.
-  const named = [...(session.status.accountNames ?? []), ...session.status.governors];
-  session.names = new Map(named.map(({ account, name }) => [account, name]));
+  session.names = distinctNames(givenNames());
   session.names.set(session.governorsAccount, t('value.allGovernors')).set(session.keeperAccount, t('value.keeper'));
   for (const [account, contract] of session.contractAccounts) {
     if (!isBuiltIn(contract)) {

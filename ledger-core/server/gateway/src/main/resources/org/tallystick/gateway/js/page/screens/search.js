@@ -1,4 +1,4 @@
-// Resolves a height, id, name or symbol. It opens the only match, or lists several.
+// Resolves a height, id, name or symbol. It opens the only match, or lists several; a stranger's token is always listed.
 import { assetId } from '../../client/assets.js';
 import { accountLink, accountsNamed } from '../account-names.js';
 import { FORBIDDEN } from '../actions.js';
@@ -98,7 +98,7 @@ async function findId(id) {
  * The tokens of named issuers come first. They are derived from the symbol if the projection is absent, or if other
  * tokens with that symbol could crowd them out.
  * @param {string} symbol
- * @returns {Promise<{matches: Match[], hasMore?: boolean}>}
+ * @returns {Promise<{matches: Match[], hasMore?: boolean, hasUnnamedIssuer?: boolean}>}
  */
 async function findTokens(symbol) {
   if (!SYMBOL.test(symbol) || !canBrowse('token')) {
@@ -116,7 +116,8 @@ async function findTokens(symbol) {
   const matches = [...new Set([...ofNamedIssuers, ...listed])]
     .filter((id) => session.assets.has(id) || listed.includes(id))
     .map((id) => ({ path: `tokens/${id}`, kind: t('token.title'), name: session.assets.get(id) ?? id, id }));
-  return { matches, hasMore: Boolean(page && page.next) };
+  const hasUnnamedIssuer = matches.some(({ id }) => !derived.includes(id));
+  return { matches, hasMore: Boolean(page && page.next), hasUnnamedIssuer };
 }
 
 /**
@@ -164,7 +165,9 @@ async function search(typed) {
   }
   const warning = tokens.matches.length > 0 && note('warn', t('tokens.hint'));
   const more = tokens.hasMore && el('p', link(`tokens?symbol=${symbol}`, t('rows.showAll')));
-  return matches.length === 1 ? matches[0].path : [warning, card(null, matchTable(matches), more)];
+  return matches.length === 1 && !tokens.hasUnnamedIssuer
+    ? matches[0].path
+    : [warning, card(null, matchTable(matches), more)];
 }
 
 /**
