@@ -59,7 +59,8 @@ install_cli() {
 
 # Runs a line in cmd, in the user's folder. A variable carries it, since Wine would change the quotes in an argument.
 cmd() {
-    (cd "$home" && LINE=$1 JAVA_HOME=$(on_z "$jdk") WINEPATH="$windows_home\\cli\\bin;$(on_z "$downloads/curl")" \
+    (cd "$home" && LINE=$1 JAVA_HOME=$(on_z "$jdk") \
+        WINEPATH="$windows_home\\cli\\bin;$windows_home\\maven;$(on_z "$downloads/curl")" \
         timeout 900 wine cmd /d /c 'C:\line.cmd' </dev/null 2>&1)
 }
 
@@ -128,11 +129,25 @@ test_running_devnet() {
     wineserver -p
 }
 
-# The check compares the output of each printed command too. This devnet is a temporary one, which must be deleted.
+# Writes a checkout with the files that examples\devnet.cmd needs. Wine's cmd cannot run Maven's mvn.cmd, so a substitute
+# puts the jars of the Linux build in place.
+write_checkout() {
+    module=ledger-core/server/cli
+    mkdir -p "$home/checkout/$module/target/built" "$home/maven"
+    (cd "$root" && cp --parents examples/devnet.cmd $module/archive/src/files/bin/tallystick.cmd "$home/checkout")
+    cp "$home"/cli/lib/*.jar "$home/checkout/$module/target/built"
+    mv "$home/checkout/$module"/target/built/tallystick-cli-*.jar "$home/checkout/$module/target/cli.jar"
+    printf '@ren ledger-core\\server\\cli\\target\\built lib\r\n@exit /b 0\r\n' >"$home/maven/mvn.cmd"
+}
+
+# Runs the README's first command. The check compares the output of each printed command too. This devnet is a temporary one,
+# which must be deleted.
 test_devnet_check() {
     mkdir "$home/Temp"
+    write_checkout
     # Wine's cmd fails with a space in TMP.
-    typed "set JAVA_OPTS=\"-Djava.io.tmpdir=$windows_home\\Temp\" && tallystick devnet --check" 'commands worked'
+    typed "set JAVA_OPTS=\"-Djava.io.tmpdir=$windows_home\\Temp\" && cd checkout && examples\\devnet.cmd --check" \
+        'commands worked'
     expect typed.log 'network in .*José de Vries.Temp.devnet-'
     [ -z "$(find "$home/Temp" -name 'devnet-*')" ] || fail 'the temporary devnet was not deleted'
 }
