@@ -98,8 +98,8 @@ class TenantsGuideIT extends Terminal {
         assertThat(type("breda", "tenant set pair gateway.readers=ACCOUNT").err())
                 .contains("64 hexadecimal digits");
         // A query, since a call is refused unread as soon as the node notices that its peer is gone.
-        assertThat(type("breda", "-t pair query accounts KeysOf account=assen").err())
-                .contains("64 hexadecimal digits");
+        assertThat(type("breda", "-t pair query accounts KeysOf account=emmen").err())
+                .contains("no account has this name");
         assertThat(type("breda", "-t pair store restore absent").err()).contains("there is no backup");
         assertThat(type("breda", "vote").err()).contains("name a tenant with --tenant");
         assertThat(type("breda", "-t Pair vote").exit()).isEqualTo(Exit.USAGE);

@@ -19,8 +19,14 @@ class ModuleBundleTest {
                 "/page.js",
                 "import { draw } from './js/screen.js';\nimport { SIZE } from './js/sizes.js';\n\ndraw(SIZE);\n",
                 "/js/screen.js",
-                "import {\nel as element,\nfill,\n} from '../shared.js';\nimport { SIZE } from './sizes.js';\n"
-                        + "export async function draw() {}\n",
+                """
+                import {
+                el as element,
+                fill,
+                } from '../shared.js';
+                import { SIZE } from './sizes.js';
+                export async function draw() {}
+                """,
                 "/js/sizes.js",
                 "export const SIZE = `$1`;\nexport class Box {}\n");
 
