@@ -1,6 +1,7 @@
 package org.tallystick.crypto;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Arrays;
@@ -122,11 +123,20 @@ final class Pkcs12 {
             }
             return keys;
         } catch (IOException | PKCSException | IllegalArgumentException | IllegalStateException e) {
-            throw new GeneralSecurityException("it is not well-formed PKCS #12", e);
+            throw malformed(file, e);
         } catch (ClassCastException | IndexOutOfBoundsException | NullPointerException | ArithmeticException e) {
             // The ASN.1 parser throws these for some malformed structures.
-            throw new GeneralSecurityException("it is not well-formed PKCS #12", e);
+            throw malformed(file, e);
         }
+    }
+
+    private static GeneralSecurityException malformed(byte[] file, Exception cause) {
+        boolean isPem = new String(file, StandardCharsets.ISO_8859_1).contains("-----BEGIN ");
+        return new GeneralSecurityException(
+                isPem
+                        ? "it is a PEM file; give the key's .p12 file (PKCS #12) instead"
+                        : "it is not well-formed PKCS #12",
+                cause);
     }
 
     private static void checkMac(PKCS12PfxPdu pdu, char[] passphrase) throws GeneralSecurityException, PKCSException {

@@ -29,7 +29,8 @@ final class Remedies {
             own(Cause.NO_PEERS, "Check the setting `peers`, the firewall, and that the other nodes run."),
             own(
                     Cause.NO_QUORUM,
-                    "Follow the findings about them. Without any, their operators run `tallystick status`."),
+                    "The operator of each missing validator starts it if it is stopped, and otherwise applies the remedy"
+                            + " that `tallystick status` prints there."),
             own(Cause.VALIDATORS_OFFLINE, "Postpone all maintenance, and follow the findings about them."),
             own(
                     Cause.CONSENSUS_DELAYED,

@@ -56,6 +56,17 @@ class KeyFileTest {
     }
 
     @Test
+    void aPemFileIsRecognised() throws Exception {
+        Path file = directory.resolve("alice.pem");
+        KeyFile.create(file, "alice", key, PASSPHRASE); // for its permissions
+        Files.writeString(file, "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n");
+
+        assertThatExceptionOfType(KeyFileException.class)
+                .isThrownBy(() -> KeyFile.open(file, "alice", PASSPHRASE))
+                .withMessageContainingAll("alice.pem", "it is a PEM file", ".p12");
+    }
+
+    @Test
     void onlyAGeneratedPassphraseGoesWithoutKeyStretching() throws Exception {
         Path file = directory.resolve("account.p12");
         Path other = directory.resolve("other.p12");

@@ -40,7 +40,7 @@ final class AccountNames {
     AccountNames(AddressBook addressBook, List<Governor> governors, Set<String> contracts) {
         addressBook.accounts().forEach((name, account) -> add(name, account, "address book"));
         governors.stream()
-                .filter(governor -> !isId(governor.name()))
+                .filter(governor -> !Ids.isWhole(governor.name()))
                 .forEach(governor -> add(governor.name(), governor.account(), "governor"));
         contracts.forEach(name -> add(CONTRACT_PREFIX + name, new ContractId(name).account(), "contract"));
         addressBook.accounts().keySet().forEach(this::showIfUnique); // the operator's choice comes first
@@ -56,10 +56,6 @@ final class AccountNames {
                         ledger.state().schemas().keySet().stream(), Stream.of(BatchContract.ID.name()))
                 .collect(Collectors.toSet());
         return new AccountNames(node.settings().addressBook(), governors, contracts);
-    }
-
-    static boolean isId(String text) {
-        return ID.matcher(text).matches();
     }
 
     private void add(String name, AccountId account, String source) {
@@ -78,8 +74,8 @@ final class AccountNames {
      * @throws IllegalArgumentException if no account has the name, or several do
      */
     AccountId parse(String text) {
-        if (isId(text)) {
-            return AccountId.fromHex(text);
+        if (Ids.isWhole(text)) {
+            return AccountId.fromHex(Ids.normalize(text));
         }
         Map<AccountId, String> found = candidates.get(text);
         if (found == null) {

@@ -36,11 +36,6 @@ final class AccountReport {
     private static final int MAX_ROWS = 100;
     private static final int MAX_TRANSACTIONS = 10;
 
-    /** The search for the account's transactions ends after this many blocks, or transactions of any sender. */
-    private static final int MAX_BLOCKS_READ = 1_000;
-
-    private static final int MAX_TRANSACTIONS_READ = 100_000;
-
     private static final Duration PROJECTION_TIMEOUT = Duration.ofSeconds(5);
     private static final long POLL_MS = 50;
 
@@ -187,7 +182,7 @@ final class AccountReport {
         int blocksRead = 0;
         int transactionsRead = 0;
         while (height > 0 && sent.size() < MAX_TRANSACTIONS) {
-            boolean mayRead = blocksRead++ < MAX_BLOCKS_READ && transactionsRead < MAX_TRANSACTIONS_READ;
+            boolean mayRead = blocksRead++ < Ids.MAX_BLOCKS_READ && transactionsRead < Ids.MAX_TRANSACTIONS_READ;
             Optional<FinalBlock> block = mayRead ? ledger.chain().block(height).join() : Optional.empty();
             if (block.isEmpty()) {
                 notes.add("Blocks before " + (height + 1) + " were not searched for its transactions.");

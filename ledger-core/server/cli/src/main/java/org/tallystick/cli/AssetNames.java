@@ -70,8 +70,8 @@ final class AssetNames {
      * @throws IllegalArgumentException if the name is unknown or ambiguous
      */
     Hash parse(String text, Optional<AccountId> sender) {
-        if (AccountNames.isId(text)) {
-            return Hash.fromHex(text);
+        if (Ids.isWhole(text)) {
+            return Ids.parse(text);
         }
         String[] symbolAndIssuer = text.split(SEPARATOR, 2);
         String symbol = requireSymbol(symbolAndIssuer[0]);

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.tallystick.api.LedgerAttachments.DepositDraft;
 import org.tallystick.api.QueryResult;
 import org.tallystick.api.SubmitResult;
@@ -73,7 +74,7 @@ final class ContractCommands {
             }
             try {
                 values.toUnits(decoder.schema().contract(), operation.type(), given);
-                RecordValue value = (RecordValue) take("", operation.type(), given, values);
+                RecordValue value = (RecordValue) takeAll("", operation.type(), given, values);
                 if (!given.isEmpty()) {
                     throw new IllegalArgumentException(
                             "there is no field " + fieldName(Collections.min(given.keySet())));
@@ -109,7 +110,7 @@ final class ContractCommands {
         try {
             if (table.key() instanceof RecordType record) {
                 Map<String, String> given = fieldsByPath(args);
-                Object key = take("", record, given, values);
+                Object key = takeAll("", record, given, values);
                 if (!given.isEmpty()) {
                     throw new IllegalArgumentException(
                             "there is no field " + fieldName(Collections.min(given.keySet())));
@@ -120,24 +121,31 @@ final class ContractCommands {
             if (args.size() != (hasKey ? 1 : 0)) {
                 throw new IllegalArgumentException(hasKey ? "expected one key" : "a single value has no key");
             }
-            boolean isAsset = decoder.schema().contract().equals(TokenContract.ID); // its only key that is a hash
-            ScalarParser scalars = isAsset ? values.forAssets() : values;
+            ScalarParser scalars = isKeyedByAsset(decoder.schema()) ? values.forAssets() : values;
             return hasKey
                     ? decoder.encodeKey(
                             table.name(),
-                            take(".key", table.key(), new TreeMap<>(Map.of(".key", args.get(0))), scalars))
+                            takeAll(".key", table.key(), new TreeMap<>(Map.of(".key", args.get(0))), scalars))
                     : Bytes.EMPTY;
         } catch (IllegalArgumentException | MalformedException e) {
             throw Exit.USAGE.because(e.getMessage() + "; write " + usage(decoder.schema(), table));
         }
     }
 
+    /** Whether a table's key that is a hash is an asset. */
+    private static boolean isKeyedByAsset(ContractSchema schema) {
+        return schema.contract().equals(TokenContract.ID);
+    }
+
     /** Formats a table's name and the arguments for its key. */
     static String usage(ContractSchema schema, ContractSchema.Table table) {
         if (table.key() instanceof RecordType) {
-            return table.name() + usage(schema, "", table.key());
+            return table.name() + usage(schema, "", table.key(), /* namesAsset= */ false);
         }
-        return table.name() + (table.key() == FieldType.Basic.NOTHING ? "" : " " + argumentPlaceholder(table.key()));
+        return table.name()
+                + (table.key() == FieldType.Basic.NOTHING
+                        ? ""
+                        : " " + argumentPlaceholder(table.key(), isKeyedByAsset(schema)));
     }
 
     /** Splits the arguments into calls or changes at each standalone {@code +}. */
@@ -189,22 +197,53 @@ final class ContractCommands {
         return path.substring(1);
     }
 
-    /** Builds the value at a path and removes the consumed entries from {@code given}. */
-    private static Object take(String path, FieldType type, Map<String, String> given, ScalarParser scalars)
+    /** Builds the value at a path and removes the consumed entries from {@code given}. An error names all missing fields. */
+    private static Object takeAll(String path, FieldType type, Map<String, String> given, ScalarParser scalars)
+            throws MalformedException {
+        return take(path, type, given, scalars, missingFields(path, type, given).toList());
+    }
+
+    private static Stream<String> missingFields(String path, FieldType type, Map<String, String> given) {
+        if (type instanceof FieldType.Maybe maybe) {
+            return isGiven(path, given) ? missingFields(path, maybe.of(), given) : Stream.empty();
+        } else if (given.containsKey(path)) {
+            return Stream.empty();
+        } else if (type instanceof RecordType record) {
+            return record.fields().stream()
+                    .flatMap(field -> missingFields(path + "." + field.name(), field.type(), given));
+        }
+        return Stream.of(fieldName(path));
+    }
+
+    private static boolean isGiven(String path, Map<String, String> given) {
+        return given.keySet().stream().anyMatch(key -> key.equals(path) || key.startsWith(path + "."));
+    }
+
+    private static String describeMissing(List<String> fields) {
+        int last = fields.size() - 1;
+        return last == 0
+                ? fields.get(0) + " is missing"
+                : String.join(", ", fields.subList(0, last)) + " and " + fields.get(last) + " are missing";
+    }
+
+    private static Object take(
+            String path, FieldType type, Map<String, String> given, ScalarParser scalars, List<String> missing)
             throws MalformedException {
         if (type instanceof FieldType.Maybe maybe) {
-            boolean isGiven = given.keySet().stream().anyMatch(key -> key.equals(path) || key.startsWith(path + "."));
-            return isGiven ? Optional.of(take(path, maybe.of(), given, scalars)) : Optional.empty();
+            return isGiven(path, given)
+                    ? Optional.of(take(path, maybe.of(), given, scalars, missing))
+                    : Optional.empty();
         }
         String text = given.remove(path);
         if (text == null && type instanceof RecordType record) {
             List<Object> values = new ArrayList<>();
             for (RecordType.Field field : record.fields()) {
-                values.add(take(path + "." + field.name(), field.type(), given, scalars.forField(record, field)));
+                values.add(
+                        take(path + "." + field.name(), field.type(), given, scalars.forField(record, field), missing));
             }
             return new RecordValue(record, values);
         } else if (text == null) {
-            throw new IllegalArgumentException(fieldName(path) + " is missing");
+            throw new IllegalArgumentException(describeMissing(missing));
         }
         try {
             ValueParser.requireNotation(type, text);
@@ -221,27 +260,31 @@ final class ContractCommands {
     }
 
     private static String usage(ContractSchema schema, ContractSchema.Operation operation) {
-        return operation.type().name() + usage(schema, "", operation.type());
+        return operation.type().name() + usage(schema, "", operation.type(), /* namesAsset= */ false);
     }
 
     /** Formats the fields at and below a path as {@code FIELD=PLACEHOLDER}, each preceded by a space. */
-    private static String usage(ContractSchema schema, String path, FieldType type) {
+    private static String usage(ContractSchema schema, String path, FieldType type, boolean namesAsset) {
         if (type instanceof RecordType record
                 && schema.personalRecord(record.name()).isPresent()) {
             return AttachmentArguments.usage(
                     fieldName(path), schema.personalRecord(record.name()).get());
         } else if (type instanceof RecordType record) {
             return record.fields().stream()
-                    .map(field -> usage(schema, path + "." + field.name(), field.type()))
+                    .map(field -> usage(
+                            schema, path + "." + field.name(), field.type(), ValueParser.namesAsset(record, field)))
                     .collect(Collectors.joining());
         } else if (type instanceof FieldType.Maybe maybe) {
-            return " [" + usage(schema, path, maybe.of()).strip() + "]";
+            return " [" + usage(schema, path, maybe.of(), namesAsset).strip() + "]";
         }
-        String argument = fieldName(path) + "=" + argumentPlaceholder(type);
+        String argument = fieldName(path) + "=" + argumentPlaceholder(type, namesAsset);
         return " " + (isMemo(schema, path) ? "[" + argument + "]" : argument);
     }
 
-    private static String argumentPlaceholder(FieldType type) {
+    private static String argumentPlaceholder(FieldType type, boolean namesAsset) {
+        if (namesAsset && type == FieldType.Basic.HASH) {
+            return "SYMBOL|ID";
+        }
         return type instanceof FieldType.Data ? "text:TEXT|hex:HEX" : placeholder(type);
     }
 

@@ -228,7 +228,7 @@ final class DevnetCommand implements Local {
         private List<String> names;
 
         @Override
-        public Reply run(RunningDevnet devnet) throws IOException {
+        public Reply run(RunningDevnet devnet) throws IOException, InterruptedException {
             return devnet.stop(names);
         }
     }

@@ -28,8 +28,9 @@ record DevnetReadiness(Map<String, Map<?, ?>> statuses) {
                 .toList();
         return validatorsOf(latest).size() - stopped.size() >= numberOf(latest, "quorum")
                 ? Optional.empty()
-                : Optional.of("Too few validators run for a quorum. To start the others: "
-                        + DevnetDirectory.command("start", stopped));
+                : Optional.of(
+                        "Too few validators run for a quorum, so no transaction becomes final. To start the others: "
+                                + DevnetDirectory.command("start", stopped));
     }
 
     /** Returns a sentence about the first node that cannot finalise, or sees no votes of a running validator. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.tallystick.api.Health;
 import org.tallystick.api.Health.Cause;
 import org.tallystick.api.Ledger;
@@ -28,6 +29,13 @@ record DevnetRemedies(String self) implements LedgerService {
 
     @Override
     public String remedy(Health.Finding finding) {
+        List<String> missing = finding.cause() == Cause.NO_QUORUM ? othersMissingIn(finding) : List.of();
+        if (!missing.isEmpty()) {
+            return "Start the missing validators with `" + DevnetDirectory.command("start", missing)
+                    + "`. For one that is already running, `"
+                    + DevnetDirectory.commandAt(missing.size() == 1 ? missing.get(0) : ANY_NODE, "status")
+                    + "` prints the remedy.";
+        }
         String subject = finding.peer()
                 .map(peer -> DevnetDirectory.isNodeName(peer) ? peer : ANY_NODE)
                 .orElse(self);
@@ -40,6 +48,13 @@ record DevnetRemedies(String self) implements LedgerService {
                     : DevnetDirectory.commandAt(target, command.group(2));
             return Matcher.quoteReplacement("`" + typed + "`");
         });
+    }
+
+    private List<String> othersMissingIn(Health.Finding noQuorum) {
+        return Stream.of(noQuorum.details().getOrDefault("validators", "").split(", "))
+                .filter(name -> DevnetDirectory.isNodeName(name) && !name.equals(self))
+                .sorted()
+                .toList();
     }
 
     @Override

@@ -195,19 +195,19 @@ final class ProofReport {
 
     private String call(String contract, Bytes call) {
         return decoder(contract)
-                .flatMap(schema -> read(() -> ValuePrinter.plain(schema.call(call))))
+                .flatMap(schema -> read(() -> ValuePrinter.withText(schema.call(call))))
                 .orElse(call.size() + " bytes");
     }
 
     private void receipt(Receipt receipt) {
         String ending = ProofVerdict.hasFailedStep(receipt)
                 ? "recorded that its step has failed; none of its calls had an effect"
-                : outcome(receipt.outcome());
+                : outcome(receipt);
         lines.add("- Transaction " + receipt.transactionId() + " " + ending + ".");
         receipt.fee().ifPresent(paid -> lines.add("    fee: " + paid.amount() + ", paid by account " + paid.payer()));
         receipt.events().forEach(event -> {
             String content = decoder(event.contract().name())
-                    .flatMap(schema -> read(() -> ValuePrinter.plain(schema.event(event))))
+                    .flatMap(schema -> read(() -> ValuePrinter.withText(schema.event(event))))
                     .orElse(RecordValue.show(event.name()) + " " + event.data().toHex());
             lines.add("    event of " + event.contract() + ": " + content);
         });
@@ -218,20 +218,23 @@ final class ProofReport {
         Optional<SchemaDecoder.Entry> entry = decoder(held.space())
                 .flatMap(schema -> read(() -> schema.entry(held.key(), held.value())))
                 .flatMap(found -> found);
+        String heading = "- After that block, " + owner + " had this in its ";
         if (entry.isPresent()) {
             ContractSchema.Table table = entry.get().table();
-            String key = entry.get().key() == null
-                    ? ""
-                    : ", for " + ValuePrinter.json(table.key(), entry.get().key());
-            String value = entry.get()
-                    .value()
-                    .map(found -> ValuePrinter.json(table.value(), found))
-                    .orElse("nothing");
-            lines.add("- After it the table " + table.name() + " of " + owner + " had" + key + ": " + value + ".");
+            lines.add(heading + "table " + SafeText.quote(table.name()) + ":");
+            if (entry.get().key() != null) {
+                lines.add("    key: "
+                        + ValuePrinter.jsonWithText(table.key(), entry.get().key()));
+            }
+            lines.add("    value: "
+                    + entry.get()
+                            .value()
+                            .map(found -> ValuePrinter.jsonWithText(table.value(), found))
+                            .orElse("none"));
         } else {
-            String value =
-                    held.value().map(found -> "the value " + found.toHex()).orElse("no value");
-            lines.add("- After it the key " + held.key().toHex() + " of " + owner + " had " + value + ".");
+            lines.add(heading + "state, in hexadecimal:");
+            lines.add("    key: " + held.key().toHex());
+            lines.add("    value: " + held.value().map(Bytes::toHex).orElse("none"));
         }
     }
 
@@ -263,11 +266,12 @@ final class ProofReport {
         }
     }
 
-    private String outcome(Outcome outcome) {
+    private String outcome(Receipt receipt) {
+        Outcome outcome = receipt.outcome();
         if (outcome instanceof Outcome.Succeeded succeeded) {
             return succeeded.result().size() == 0
                     ? "succeeded"
-                    : "succeeded, with the result " + succeeded.result().toHex();
+                    : "succeeded, with the result " + result(receipt.transactionId(), succeeded.result());
         } else if (outcome instanceof Outcome.Repeated repeated) {
             return "had no effect, since it repeats transaction " + repeated.firstTransactionId();
         } else if (outcome instanceof Outcome.Reverted reverted) {
@@ -276,13 +280,27 @@ final class ProofReport {
             return "was reverted" + call + " by the contract " + reverted.contract()
                     + (reverted.path().isEmpty() ? "" : ", on the path " + pathOf(reverted)) + ": "
                     + decoder(reverted.contract().name())
-                            .flatMap(schema -> read(() -> ValuePrinter.plain(schema.reason(reverted))))
+                            .flatMap(schema -> read(() -> ValuePrinter.withText(schema.reason(reverted))))
                             .orElse(RecordValue.show(reverted.code())
                                     + reverted.message()
                                             .map(message -> ": " + SafeText.quote(message))
                                             .orElse(""));
         }
         return "failed: " + ((Outcome.Failed) outcome).cause();
+    }
+
+    /** Decodes a result if the proof also has its call. */
+    private String result(Hash transactionId, Bytes encoded) {
+        return verified.proof().claims().stream()
+                .filter(Claim.Included.class::isInstance)
+                .map(claim -> ((Claim.Included) claim).transaction().body())
+                .filter(body -> TransactionCodec.id(body).equals(transactionId))
+                .filter(body -> BatchContract.partsOf(body).isEmpty())
+                .findFirst()
+                .flatMap(body -> decoder(body.contract().name())
+                        .flatMap(schema -> TransactionReport.Result.decode(schema, body.call(), encoded)))
+                .map(result -> ValuePrinter.jsonWithText(result.type(), result.value()))
+                .orElseGet(encoded::toHex);
     }
 
     private static String pathOf(Outcome.Reverted reverted) {

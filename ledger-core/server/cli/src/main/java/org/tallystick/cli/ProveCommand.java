@@ -16,7 +16,6 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
-import org.tallystick.model.Hash;
 import org.tallystick.proof.Proof;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.support.AtomicFiles;
@@ -101,9 +100,9 @@ final class ProveCommand implements Remote {
     }
 
     private ProofRequest request(RunningNode node) throws MalformedException {
-        boolean isTransactionId = args.size() == 1 && args.get(0).matches("[0-9a-f]{64}");
+        boolean isTransactionId = args.size() == 1 && Ids.isWhole(args.get(0));
         if (isTransactionId) {
-            return ProofRequest.transaction(Hash.fromHex(args.get(0)));
+            return ProofRequest.transaction(Ids.parse(args.get(0)));
         } else if (args.equals(List.of("epochs"))) {
             return ProofRequest.epochs();
         }

@@ -226,10 +226,17 @@ final class RunningDevnet implements CommandTarget, AutoCloseable {
         return ((Map<?, ?>) status.get("validators")).containsKey(name);
     }
 
-    Reply stop(List<String> names) throws IOException {
+    /** Stops nodes, and warns if the others cannot finalise transactions. */
+    Reply stop(List<String> names) throws IOException, InterruptedException {
         requireNodes(names);
         List<String> lines = new ArrayList<>();
         names.forEach(node -> lines.add(node + (nodes.stop(node) ? " has stopped." : " is not running.")));
+        Map<String, Map<?, ?>> statuses = nodes.statuses();
+        if (statuses.isEmpty()) {
+            lines.add("No node runs. To start them: " + DevnetDirectory.command("start", directory.nodeNames()));
+        } else {
+            new DevnetReadiness(statuses).missingQuorum().ifPresent(lines::add);
+        }
         return announce(names, lines);
     }
 

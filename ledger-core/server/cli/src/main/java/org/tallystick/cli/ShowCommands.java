@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerChain;
@@ -18,6 +19,7 @@ import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
+import org.tallystick.model.Receipt;
 import org.tallystick.model.SafeText;
 import org.tallystick.model.Validator;
 import picocli.CommandLine.Command;
@@ -131,25 +133,36 @@ final class ShowCommands {
                 return blockAt(ledger, ledger.head().height());
             } else if (given.matches("[0-9]{1,18}")) {
                 return blockAt(ledger, Long.parseLong(given));
-            } else if (!AccountNames.isId(given)) {
-                throw Exit.USAGE.because("give a block's height, its hash of 64 hexadecimal digits, or " + LATEST);
             }
+            Hash hash = Ids.resolve(given, "block", ledger, block -> Stream.of(block.hash()))
+                    .orElseThrow(() ->
+                            Exit.USAGE.because("give a block's height, " + LATEST + ", or its hash: " + Ids.FORMS));
             return ledger.chain()
-                    .block(Hash.fromHex(given))
+                    .block(hash)
                     .join()
-                    .orElseThrow(() -> NamedStoreCommand.notFound(
-                            "this node has no block with that hash" + retentionNote(ledger.chain())));
+                    .orElseThrow(() -> Exit.UNKNOWN
+                            .because("this node has no block with that hash; another node may have it"
+                                    + retentionNote(ledger.chain()))
+                            .with("reason", "NOT_FOUND"));
         }
     }
 
     @Command(name = "transaction", description = "Show a final transaction: its calls, outcome and events.")
     static final class ShowTransaction extends Show {
-        @Parameters(paramLabel = "ID", description = "The transaction's id.")
-        private Hash id;
+        @Parameters(
+                paramLabel = "ID",
+                description = "The transaction's id, or for a recent one at least its first 8 digits.")
+        private String given;
 
         @Override
         Reply show(RunningNode node) {
             LedgerChain chain = node.ledger().chain();
+            Hash id = Ids.resolve(
+                            given,
+                            "transaction",
+                            node.ledger(),
+                            block -> block.receipts().stream().map(Receipt::transactionId))
+                    .orElseThrow(() -> Exit.USAGE.because("give a transaction's id: " + Ids.FORMS));
             TransactionStatus status = chain.status(id).join();
             if (status instanceof TransactionStatus.Final done) {
                 FinalBlock block = blockAt(node.ledger(), done.receipt().height());

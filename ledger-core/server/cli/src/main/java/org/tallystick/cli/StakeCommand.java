@@ -170,7 +170,7 @@ final class StakeCommand implements Remote {
                                 .map(Profile::operator))
                 .distinct()
                 .toList();
-        if (AccountNames.isId(given)) {
+        if (Ids.isWhole(given)) {
             return accounts.parse(given);
         }
         if (named.size() != 1) {

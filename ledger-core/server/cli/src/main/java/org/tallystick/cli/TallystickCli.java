@@ -308,7 +308,7 @@ public final class TallystickCli {
     /** For any other exception, picocli would print the names of Java classes. */
     private static Hash parseId(String text) {
         try {
-            return Hash.fromHex(text);
+            return Ids.parse(text);
         } catch (IllegalArgumentException e) {
             throw new CommandLine.TypeConversionException(e.getMessage());
         }

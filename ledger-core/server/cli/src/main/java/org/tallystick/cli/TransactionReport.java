@@ -24,7 +24,6 @@ import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.SafeText;
 import org.tallystick.model.Transaction;
-import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.decoder.SchemaDecoder;
@@ -229,28 +228,31 @@ final class TransactionReport {
                                 + event.data().toHex());
     }
 
-    private record Result(FieldType type, Object value) {}
+    /** What a call has returned. */
+    record Result(FieldType type, Object value) {
+        /** Returns empty unless the schema describes the call and its result. */
+        static Optional<Result> decode(SchemaDecoder decoder, Bytes call, Bytes encoded) {
+            try {
+                RecordValue decoded = decoder.call(call);
+                Object value = decoder.answer(decoded, encoded);
+                return decoder.schema().calls().stream()
+                        .filter(operation ->
+                                operation.type().name().equals(decoded.type().name()))
+                        .findFirst()
+                        .map(operation -> new Result(operation.answer(), value));
+            } catch (MalformedException e) {
+                return Optional.empty();
+            }
+        }
+    }
 
     /** Returns what a single call has returned, unless that is nothing. */
     private Optional<Result> result() {
-        Optional<Bytes> encoded = receipt.outcome().returnValue().filter(bytes -> parts.isEmpty() && bytes.size() > 0);
-        if (encoded.isEmpty()) {
-            return Optional.empty();
-        }
-        Optional<RecordValue> call = decode(body.contract().name(), body.call());
-        try {
-            for (SchemaDecoder decoder :
-                    decoderOf(body.contract().name()).stream().toList()) {
-                for (ContractSchema.Operation operation : decoder.schema().calls()) {
-                    if (call.isPresent()
-                            && operation.type().name().equals(call.get().type().name())) {
-                        return Optional.of(new Result(operation.answer(), decoder.answer(call.get(), encoded.get())));
-                    }
-                }
-            }
-        } catch (MalformedException expected) {
-            // Shown as bytes, like the result of a contract without a schema.
-        }
-        return Optional.of(new Result(new FieldType.Data(Outcome.MAX_RESULT), encoded.get()));
+        return receipt.outcome()
+                .returnValue()
+                .filter(encoded -> parts.isEmpty() && encoded.size() > 0)
+                .map(encoded -> decoderOf(body.contract().name())
+                        .flatMap(decoder -> Result.decode(decoder, body.call(), encoded))
+                        .orElseGet(() -> new Result(new FieldType.Data(Outcome.MAX_RESULT), encoded)));
     }
 }

@@ -56,6 +56,8 @@ final class ValueParser implements ScalarParser {
     public Object parse(FieldType type, String text) {
         if (type == FieldType.Basic.ACCOUNT) {
             return accounts.parse(text);
+        } else if (type == FieldType.Basic.HASH) {
+            return Ids.parse(text);
         } else if (type instanceof FieldType.Data && text.startsWith(TEXT_PREFIX)) {
             return Bytes.utf8(text.substring(TEXT_PREFIX.length()));
         } else if (type instanceof FieldType.Data && text.startsWith(HEX_PREFIX)) {

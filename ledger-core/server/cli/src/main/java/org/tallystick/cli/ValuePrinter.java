@@ -3,9 +3,12 @@ package org.tallystick.cli;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.codec.JsonText;
@@ -19,6 +22,7 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.SafeText;
+import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
@@ -49,6 +53,16 @@ final class ValuePrinter {
         return record.type().name() + (record.values().isEmpty() ? "" : " " + json(record.type(), record));
     }
 
+    /** Like {@link #json}, with text in place of the bytes that are text. Needs no node. */
+    static String jsonWithText(FieldType type, Object value) {
+        return json(type, substitute(value, null, null, (scalar, owner, field) -> asText(scalar, owner)));
+    }
+
+    /** Like {@link #plain}, with text in place of the bytes that are text. Needs no node. */
+    static String withText(RecordValue record) {
+        return plain((RecordValue) substitute(record, null, null, (scalar, owner, field) -> asText(scalar, owner)));
+    }
+
     AccountNames accounts() {
         return accounts;
     }
@@ -59,7 +73,7 @@ final class ValuePrinter {
 
     /** Like {@link #plain}, with names and units. */
     String format(RecordValue record) {
-        return plain((RecordValue) new Substitution(false).apply(record, null, null));
+        return plain((RecordValue) substitute(record, null, null, this::asNamed));
     }
 
     /**
@@ -71,7 +85,7 @@ final class ValuePrinter {
         if (contract.equals(TokenContract.ID) && value instanceof Amount amount && key instanceof RecordValue record) {
             return amount.isUnlimited() ? amount : tokens(amount, record, "asset");
         }
-        return new Substitution(false).apply(value, null, null);
+        return substitute(value, null, null, this::asNamed);
     }
 
     /** Returns the text of a revert: its declared reason, or else its message. */
@@ -93,11 +107,29 @@ final class ValuePrinter {
             if (decoder.schema().label(reason.type().name(), "en").isEmpty()) {
                 return Optional.of(withNames ? format(reason) : plain(reason));
             }
-            RecordValue shown = withNames ? (RecordValue) new Substitution(true).apply(reason, null, null) : reason;
-            return Optional.of(new LabelRenderer(decoder.schema(), "en", assets::unitOf).of(shown));
+            return Optional.of(
+                    withNames
+                            ? labelWithNames(decoder.schema(), reason)
+                            : new LabelRenderer(decoder.schema(), "en", assets::unitOf).of(reason));
         } catch (MalformedException e) {
             return Optional.empty();
         }
+    }
+
+    /** Adds the assets of the label's amounts, since any issuer can use a symbol. */
+    private String labelWithNames(ContractSchema schema, RecordValue reason) {
+        Set<Hash> mentioned = new LinkedHashSet<>();
+        LabelRenderer renderer = new LabelRenderer(schema, "en", asset -> {
+            mentioned.add(asset);
+            return assets.unitOf(asset);
+        });
+        // A label formats amounts itself, and needs the ids of their assets.
+        String label = renderer.of(
+                (RecordValue) substitute(reason, null, null, (value, owner, field) -> nameIfAccount(value)));
+        return mentioned.isEmpty()
+                ? label
+                : label + (mentioned.size() == 1 ? " The asset is " : " The assets are ")
+                        + mentioned.stream().map(assets::show).collect(Collectors.joining(", ")) + ".";
     }
 
     private String tokens(Amount amount, RecordValue owner, String assetPath) {
@@ -112,47 +144,55 @@ final class ValuePrinter {
         }
     }
 
+    /** Returns what to show for a scalar. The owner and its field that contain it are null at the root, and for a map's key. */
+    private interface Substitution {
+        Object apply(Object scalar, RecordValue owner, RecordType.Field field);
+    }
+
     /** Replaces the scalars in a value. */
-    private final class Substitution {
-        private final boolean isForLabel; // a label formats amounts itself, and needs the ids of their assets
-
-        Substitution(boolean isForLabel) {
-            this.isForLabel = isForLabel;
-        }
-
-        /** The owner and its field that contain the value are null at the root. */
-        Object apply(Object value, RecordValue owner, RecordType.Field field) {
-            if (value instanceof Optional<?> optional) {
-                return optional.map(present -> apply(present, owner, field));
-            } else if (value instanceof Collection<?> items) {
-                return items.stream().map(item -> apply(item, owner, field)).toList();
-            } else if (value instanceof Map<?, ?> map) {
-                Map<Object, Object> entries = new LinkedHashMap<>();
-                map.forEach((key, item) -> entries.put(apply(key, null, null), apply(item, owner, field)));
-                return entries;
-            } else if (value instanceof RecordValue record) {
-                List<Object> values = new ArrayList<>();
-                for (RecordType.Field member : record.type().fields()) {
-                    values.add(apply(record.values().get(values.size()), record, member));
-                }
-                return new RecordValue(record.type(), values);
-            } else if (value instanceof AccountId account) {
-                return new Name(accounts.show(account));
+    private static Object substitute(Object value, RecordValue owner, RecordType.Field field, Substitution scalars) {
+        if (value instanceof Optional<?> optional) {
+            return optional.map(present -> substitute(present, owner, field, scalars));
+        } else if (value instanceof Collection<?> items) {
+            return items.stream()
+                    .map(item -> substitute(item, owner, field, scalars))
+                    .toList();
+        } else if (value instanceof Map<?, ?> map) {
+            Map<Object, Object> entries = new LinkedHashMap<>();
+            map.forEach((key, item) ->
+                    entries.put(substitute(key, null, null, scalars), substitute(item, owner, field, scalars)));
+            return entries;
+        } else if (value instanceof RecordValue record) {
+            List<Object> values = new ArrayList<>();
+            for (RecordType.Field member : record.type().fields()) {
+                values.add(substitute(record.values().get(values.size()), record, member, scalars));
             }
-            return isForLabel || owner == null ? value : scalar(value, owner, field);
+            return new RecordValue(record.type(), values);
         }
+        return scalars.apply(value, owner, field);
+    }
 
-        private Object scalar(Object value, RecordValue owner, RecordType.Field field) {
-            Optional<String> assetPath = field.unit().flatMap(Units::assetPath);
-            if (value instanceof Amount amount && assetPath.isPresent() && !amount.isUnlimited()) {
-                return tokens(amount, owner, assetPath.get());
-            } else if (value instanceof Hash id && ValueParser.namesAsset(owner.type(), field)) {
-                return assets.show(id);
-            } else if (value instanceof Bytes bytes && isText(bytes)) {
-                return ValueParser.TEXT_PREFIX + bytes.toUtf8();
-            }
-            return value;
+    private Object nameIfAccount(Object value) {
+        return value instanceof AccountId account ? new Name(accounts.show(account)) : value;
+    }
+
+    private Object asNamed(Object value, RecordValue owner, RecordType.Field field) {
+        if (owner == null || value instanceof AccountId) {
+            return nameIfAccount(value);
         }
+        Optional<String> assetPath = field.unit().flatMap(Units::assetPath);
+        if (value instanceof Amount amount && assetPath.isPresent() && !amount.isUnlimited()) {
+            return tokens(amount, owner, assetPath.get());
+        } else if (value instanceof Hash id && ValueParser.namesAsset(owner.type(), field)) {
+            return assets.show(id);
+        }
+        return asText(value, owner);
+    }
+
+    private static Object asText(Object value, RecordValue owner) {
+        return owner != null && value instanceof Bytes bytes && isText(bytes)
+                ? ValueParser.TEXT_PREFIX + bytes.toUtf8()
+                : value;
     }
 
     private static boolean isText(Bytes bytes) {

@@ -63,7 +63,7 @@ final class VoteCommand implements Remote {
     @CommandLine.ParentCommand
     private TallystickCli program;
 
-    @Parameters(arity = "0..1", paramLabel = "ID", description = "The proposal id.")
+    @Parameters(arity = "0..1", paramLabel = "ID", converter = Ids.Normalizer.class, description = "The proposal id.")
     private String id;
 
     @Override

@@ -1,9 +1,12 @@
 package org.tallystick.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -26,6 +29,7 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.internal.codec.GenesisJson;
 import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -96,8 +100,16 @@ class BrowsingCommandsTest {
     }
 
     private static String run(String commandLine, Exit expected) {
+        return run(Optional.of(node), commandLine, expected);
+    }
+
+    private static String check(String proof) {
+        return run(Optional.empty(), "check-proof --genesis trusted.json " + proof, Exit.OK);
+    }
+
+    private static String run(Optional<CommandTarget> target, String commandLine, Exit expected) {
         StringWriter output = new StringWriter();
-        int code = new TallystickCli(CallerFiles.in(directory), Map.of(), output, output, Optional.of(node))
+        int code = new TallystickCli(CallerFiles.in(directory), Map.of(), output, output, target)
                 .execute(commandLine.split(" "));
         assertThat(code).as("%s", output).isEqualTo(expected.ordinal());
         return output.toString().strip();
@@ -152,6 +164,8 @@ class BrowsingCommandsTest {
         assertThat(run("call token Burn amount=1 asset=EUR", Exit.USAGE))
                 .contains("EUR is ambiguous", ofBob + "  EUR@bob", ofStranger + "  EUR@" + idOf(STRANGER));
         ok("call token Burn amount=1 asset=EUR@bob");
+        assertThat(run("call token Burn amount=9 asset=EUR@bob", Exit.REJECTED))
+                .contains("developer has 6 EUR, but needs 9 EUR. The asset is EUR@bob.");
 
         assertThat(ok(balance + ofBob)).isEqualTo("6 EUR");
         assertThat(ok(balance + "EUR@" + idOf(STRANGER))).isEqualTo("7 EUR");
@@ -180,6 +194,64 @@ class BrowsingCommandsTest {
         assertThat(ok("show transaction --json " + id)).contains("\"calls\":[{\"depth\":1,\"caller\":\"payroll\"");
         assertThat(run("call payroll Pay lines=[{\"asset\":\"PAY\",\"to\":\"rob\"}]", Exit.USAGE))
                 .contains("lines: ", "no account has this name", "such as bob, developer");
+    }
+
+    @Test
+    void allMissingFieldsAreNamedAndTheUsageOffersSymbols() {
+        assertThat(run("call token Transfer asset=" + Hash.ZERO, Exit.USAGE))
+                .contains("to and amount are missing; write Transfer asset=SYMBOL|ID to=ACCOUNT");
+        assertThat(run("call token Transfer", Exit.USAGE)).contains("asset, to and amount are missing");
+        assertThat(run("call token Transfer to=bob amount=1", Exit.USAGE)).contains("asset is missing");
+    }
+
+    @Test
+    void anIdMayBeShortenedInShowAndMayStartWith0x() {
+        String id = idIn(ok("call token Issue symbol=HEX to=0x" + own + " amount=3"));
+        String transaction = ok("show transaction " + id);
+        String block = ok("show block");
+        String hash = block.replaceFirst("(?s).*Hash: +(\\w+).*", "$1");
+
+        for (String form : List.of("0x" + id, id.substring(0, 8), id.substring(0, 9) + "…")) {
+            assertThat(ok("show transaction " + form)).isEqualTo(transaction);
+        }
+        for (String form : List.of("0x" + hash, "0x" + hash.substring(0, 8), hash.substring(0, 8) + "...")) {
+            assertThat(ok("show block " + form)).isEqualTo(block);
+        }
+        assertThat(ok("query token BalanceOf account=developer asset=0x" + TokenContract.assetId(own, "HEX")))
+                .isEqualTo("3 HEX");
+        assertThat(run("show transaction 000000000000", Exit.UNKNOWN)).contains("give the whole id");
+        assertThat(run("show transaction " + id.substring(0, 7), Exit.USAGE)).contains("at least the first 8");
+    }
+
+    @Test
+    void aShortenedIdNeverSelectsAmongSeveral() {
+        List<Hash> twins = List.of(Hash.ZERO, Hash.fromHex("0".repeat(63) + "1"));
+
+        assertThatThrownBy(() -> Ids.resolve("00000000", "block", node.ledger(), block -> twins.stream()))
+                .hasMessageContaining("ambiguous");
+    }
+
+    @Test
+    void aProofShowsValuesAsShowDoes() throws IOException {
+        Files.writeString(
+                directory.resolve("trusted.json"),
+                GenesisJson.print(node.ledger().genesis()));
+        ok("call token Issue symbol=PROOF to=developer amount=1");
+        ok("prove paid.proof 0x" + idIn(ok("call token Transfer asset=PROOF to=bob amount=1 memo=text:rent")));
+        String put = idIn(ok("call kv Put store=demo key=greeting content.text=hello"));
+        ok("prove put.proof " + put);
+        ok("kv prove demo greeting hello.proof");
+
+        assertThat(check("paid.proof")).contains("\"memo\":\"text:rent\"").doesNotContain("72656e74");
+        assertThat(check("put.proof"))
+                .contains("with the result "
+                        + ok("show transaction " + put).replaceFirst("(?s).*Result: +(\\S+).*", "$1"));
+        assertThat(check("hello.proof"))
+                .containsSubsequence(
+                        "- After that block, the contract kv had this in its table \"entries\":",
+                        "    key: {\"store\":\"demo\",\"key\":\"greeting\"}",
+                        "    value: {",
+                        "\"text\":\"hello\"");
     }
 
     @Test
@@ -259,7 +331,7 @@ class BrowsingCommandsTest {
         assertThat(ok("show block")).contains("Block: ");
         assertThat(ok("show block 0")).contains("Transactions: 0");
         assertThat(run("show block 999999", Exit.UNKNOWN)).contains("not final on this node yet");
-        assertThat(run("show block " + Hash.ZERO, Exit.REJECTED)).contains("no block with that hash");
+        assertThat(run("show block " + Hash.ZERO, Exit.UNKNOWN)).contains("no block with that hash");
         assertThat(run("show block first", Exit.USAGE)).contains("a block's height");
         assertThat(run("show transaction " + Hash.ZERO, Exit.UNKNOWN)).contains("knows no transaction");
         assertThat(run("show transaction abc", Exit.USAGE))

@@ -90,9 +90,14 @@ class DevnetIT extends Terminal {
     void thePrintedRemediesStartNodesAndReturnWhenTheyVote() throws Exception {
         launch("-d", "n et", "--nodes", "3");
         awaitOutput(READY);
-        assertThat(shell("./tallystick devnet stop node2 node3")).contains("node2 has stopped", "node3 has stopped");
+        assertThat(shell("./tallystick devnet stop node2 node3"))
+                .contains("node2 has stopped", "node3 has stopped", "no transaction becomes final")
+                .contains("./tallystick devnet start node2 node3");
         assertThat(typeIn("n et", "devnet", "add", "--validator")).contains("no node was added");
         shell(remedyIn(shell("./tallystick -d node2 status 2>&1; true")));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(shell("./tallystick status; true"))
+                        .contains("Start the missing validators with `./tallystick devnet start node3`"));
 
         assertThat(shell("TALLYSTICK_DECLARE_LOSS=00 ./tallystick -d node2 run 2>&1; true"))
                 .contains("first run ./tallystick devnet stop node2");
@@ -100,7 +105,8 @@ class DevnetIT extends Terminal {
                 .contains("node3 is running", "The devnet runs it");
         assertThat(shell("./tallystick devnet status")).containsPattern("node3 +RUNNING");
 
-        shell("./tallystick devnet stop node1 node2 node3");
+        assertThat(shell("./tallystick devnet stop node1 node2 node3"))
+                .contains("No node runs", "./tallystick devnet start node1 node2 node3");
         assertThat(shell(remedyIn(shell("./tallystick devnet start node1"))))
                 .contains("node2 is running", "node3 is running");
         assertThat(typeIn("n et/node1", "status")).contains("node1 online", "node2 online", "node3 online");
@@ -114,7 +120,7 @@ class DevnetIT extends Terminal {
         shell("./tallystick call token Transfer asset=DEMO to=bob amount=5");
         awaitOutput("node1  token.Transfer  succeeded");
 
-        shell("./tallystick devnet stop node1");
+        assertThat(shell("./tallystick devnet stop node1")).doesNotContain("quorum");
         String transfer = "./tallystick call token Transfer asset=DEMO to=bob --key accounts/alice.p12 amount=";
         await().atMost(PATIENCE)
                 .until(() -> shell(transfer + "2000000 2>&1; true").contains("InsufficientBalance"));

@@ -25,4 +25,17 @@ class DevnetRemediesTest {
         assertThat(new DevnetRemedies("node2").remedy(finding))
                 .isEqualTo("Run `" + Shell.LOCAL.localScript("tallystick") + " " + arguments + "`.");
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "node3, devnet start node3`, -d node3 status`",
+        "'node1, node2, node3, ; rm x', devnet start node1 node3`, -d NODE status`",
+        "node2, Ask., Ask."
+    })
+    void aLostQuorumNamesTheOtherNodesToStart(String missing, String start, String status) {
+        Health.Finding finding = Health.Finding.of(
+                Health.Cause.NO_QUORUM, Optional.empty(), "", "Ask.", true, Map.of("validators", missing));
+
+        assertThat(new DevnetRemedies("node2").remedy(finding)).contains(start, status);
+    }
 }

@@ -26,6 +26,10 @@ class FeeOptionsIT extends Terminal {
                         .err())
                 .contains("had no effect", "as transaction ", "paid a fee of");
         long plain = Long.parseLong(member("fee", "assen", issue + " --fee-limit 1000000"));
+        assertThat(ok("assen", "-t towns show transaction " + lastTransaction()))
+                .containsPattern("Fee: +" + plain + ", paid by assen");
+        assertThat(member("fee", "assen", "-t towns show transaction " + lastTransaction()))
+                .isEqualTo(Long.toString(plain));
         long tipped = Long.parseLong(member("fee", "assen", issue + " --fee-limit 1000000 --tip 9"));
         assertThat(tipped).as("ten times the price").isBetween(9 * plain, 11 * plain);
 
@@ -33,5 +37,9 @@ class FeeOptionsIT extends Terminal {
         assertThat(ok("assen", "-t towns stake bond assen 1000000 --fee-limit 1000000"))
                 .contains("paid a fee of");
         assertThat(type("assen", "-t towns stake register 2000000000").err()).contains("--name");
+    }
+
+    private String lastTransaction() {
+        return ok("assen", "-t towns show account assen").replaceFirst("(?s).*Last sent: +Block \\d+ +(\\w+).*", "$1");
     }
 }

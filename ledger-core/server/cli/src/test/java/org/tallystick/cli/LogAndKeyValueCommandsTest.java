@@ -219,7 +219,7 @@ class LogAndKeyValueCommandsTest extends Terminal {
         assertThat(ok("a", "check-proof bytes.proof --genesis a/genesis.json --json"))
                 .contains("has entry 2", "bytes: 00ff", "\"verdict\":\"PROVEN\"");
         assertThat(ok("a", "check-proof absent.proof --genesis a/genesis.json"))
-                .contains("\"key\":\"fee/a\"}: nothing");
+                .contains("\"key\":\"fee/a\"}\n    value: none");
     }
 
     private void theGatewayServesTheSame(GatewayCaller http) throws Exception {

@@ -85,7 +85,8 @@ class ProveCommandTest {
     void aQueryIsProvenByItsNameAndFields() {
         prove("page.proof notebook ReadPage page=7", Exit.OK);
 
-        assertThat(check("page.proof")).contains("the table pages", "seventh", "Verdict: the facts above are proven.");
+        assertThat(check("page.proof"))
+                .contains("its table \"pages\"", "seventh", "Verdict: the facts above are proven.");
     }
 
     /** A contract that the genesis does not have. */

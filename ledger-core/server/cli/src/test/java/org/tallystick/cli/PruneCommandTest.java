@@ -7,6 +7,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.FinalBlock;
 import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Projection;
@@ -61,6 +63,7 @@ class PruneCommandTest extends Terminal {
             Projection projection = ledger.service(Projection.class).orElseThrow();
             await().atMost(Duration.ofMinutes(1)).until(() -> projection.lag().blocks() == 0);
             head = ledger.head().height();
+            FinalBlock first = ledger.chain().block(1).join().orElseThrow();
 
             assertThat(ok("a", "store prune")).contains("from block 0 on", "tallystick store prune --keep-blocks N");
             assertThat(type("a", "store prune --keep-blocks 290").err())
@@ -70,6 +73,7 @@ class PruneCommandTest extends Terminal {
                     .containsPattern("The store took [\\d.]+ MB, and now takes [\\d.]+ MB")
                     .contains("from block " + (head - 289) + " on", "set keep-blocks=290");
             assertThat(ledger.health().isRunning()).isTrue();
+            showSaysWhatIsPruned(first, head - 289);
 
             ledger.operations().advanceConsumer("export", 1);
             assertThat(ledger.health().describe()).contains("tallystick store prune --release 'export'");
@@ -85,6 +89,16 @@ class PruneCommandTest extends Terminal {
         assertThat(member("firstRetained", "a", "store prune --keep-blocks 256 --confirm"))
                 .isEqualTo(Long.toString(head - 255));
         assertThat(ok("a", "store verify")).contains("Corrupt records: 0");
+    }
+
+    private void showSaysWhatIsPruned(FinalBlock pruned, long firstRetained) {
+        String id = pruned.receipts().get(0).transactionId().toHex();
+        for (String what : List.of(
+                "block 1", "block " + pruned.hash(), "transaction " + id, "transaction " + id.substring(0, 12))) {
+            Typed shown = type("a", "show " + what);
+            assertThat(shown.err()).as(what).containsPattern("blocks (from|before) " + firstRetained);
+            assertThat(shown.exit()).as(what).isEqualTo(Exit.UNKNOWN);
+        }
     }
 
     /** The projection and the watermark are on the same disk, as on a standalone node by default. */

@@ -145,7 +145,7 @@ class ReleaseCommandsTest extends Terminal {
         long height = ledger.head().height();
         assertThat(ok("a", "propose release one.jar --only Counter --dry-run + delay 1h"))
                 .contains("Would release counter 1, code " + hashOf("one.jar --only Counter"), "Add", "delay");
-        fails("propose release one.jar --only Counter + call access Revoke", Exit.USAGE, "is missing");
+        fails("propose release one.jar --only Counter + call access Revoke", Exit.USAGE, "are missing");
         assertThat(type("a", "propose release one.jar --only Counter + thresholds 9 9")
                         .exit())
                 .isEqualTo(Exit.REJECTED);

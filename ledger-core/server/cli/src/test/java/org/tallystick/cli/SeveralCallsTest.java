@@ -204,7 +204,8 @@ class SeveralCallsTest {
                 .doesNotContain("\"111 OLD\"", "--after");
         assertThat(run("history token assets " + asset + " --json", Exit.OK)).contains("\"TRANSACTION\"", "\"OLD\"");
         assertThat(run("history token assets " + Hash.ZERO, Exit.OK)).contains("never written");
-        assertThat(run("history token", Exit.USAGE)).contains("balances asset=HASH account=ACCOUNT", "assets HASH");
+        assertThat(run("history token", Exit.USAGE))
+                .contains("balances asset=SYMBOL|ID account=ACCOUNT", "assets SYMBOL|ID");
         assertThat(run("history token assets x", Exit.USAGE)).contains("64 hexadecimal digits");
         assertThat(run(history + " --after x", Exit.USAGE)).contains("value of next");
         assertThat(run(history + " --limit 0", Exit.USAGE)).contains("from 1 to 1000");
