@@ -57,10 +57,10 @@ test('a name that two accounts have, or that looks like an id, is shown with the
     { account: third, name: 'Assen' },
     { account: fourth, name: first },
   ]);
-  assert.match(names.get(first), /^alice \(a1a1/);
-  assert.match(names.get(second), /^Alice \(b2b2/);
+  assert.match(names.get(first) ?? '', /^alice \(a1a1/);
+  assert.match(names.get(second) ?? '', /^Alice \(b2b2/);
   assert.equal(names.get(third), 'Assen');
-  assert.match(names.get(fourth), / \(d4d4/);
+  assert.match(names.get(fourth) ?? '', / \(d4d4/);
 });
 
 test('each text is used, and with values exactly if it has placeholders', () => {

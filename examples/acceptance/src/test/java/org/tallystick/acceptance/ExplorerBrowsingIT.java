@@ -7,8 +7,10 @@ import static org.tallystick.acceptance.PageIT.go;
 import static org.tallystick.acceptance.PageIT.press;
 import static org.tallystick.acceptance.PageIT.search;
 
+import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +18,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -44,6 +47,7 @@ import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Receipt;
@@ -57,6 +61,7 @@ class ExplorerBrowsingIT extends InBrowser {
     private static final Pattern ADDRESS = Pattern.compile("http://127\\.0\\.0\\.1:\\d+/?");
     private static final int PAGE_SIZE = 20;
     private static final PrivateKey IMPOSTOR = Town.key(66);
+    private static final Bytes RENT = Bytes.utf8("rent");
 
     @TempDir
     private static Path devnetDirectory;
@@ -101,10 +106,11 @@ class ExplorerBrowsingIT extends InBrowser {
             send(ledger, bob, new TokenContract.Transfer(demo, Town.id(Town.key(payee)), Amount.of(1_000L * payee)));
         }
         PrivateKey key = devnetKey("alice");
-        transfer = send(ledger, key, new TokenContract.Transfer(demo, Town.id(bob), Amount.of(250_000)));
+        transfer = send(ledger, key, new TokenContract.Transfer(demo, Town.id(bob), Amount.of(250_000), RENT));
         send(ledger, key, new TokenContract.Transfer(demo, Town.id(bob), Amount.of(9_000_000)));
         send(ledger, key, new TokenContract.CreateAsset("EUR", 2, Optional.of(Amount.of(500_000))));
         send(ledger, key, new TokenContract.Issue("EUR", alice, Amount.of(12_550)));
+        send(ledger, IMPOSTOR, new TokenContract.Issue("GOLD", Town.id(IMPOSTOR), Amount.of(1)));
         send(ledger, IMPOSTOR, new TokenContract.Issue("DEMO", alice, Amount.of(7)));
     }
 
@@ -182,10 +188,12 @@ class ExplorerBrowsingIT extends InBrowser {
                 .hasSize(4)
                 .anyMatch(row -> row.endsWith("alice bob out 250,000 DEMO DEMO (issuer: node1)"))
                 .anyMatch(row -> row.endsWith("issued alice in 1,000,000 DEMO DEMO (issuer: node1)"));
+        assertThat(transfers.locator("p a")).hasText(new String[] {"transfers sent", "newly issued tokens"});
 
         follow(page, withText(transfers.locator("tr"), "250,000").locator("a[href^='#/transactions/']"));
         assertThat(page.url()).endsWith(transfer.transactionId().toString());
         see(page, "250,000 DEMO was transferred from alice to bob");
+        assertThat(page.locator("dt:text-is('Memo') + dd").first()).hasText("text:rent");
         press(page, "Check this yourself");
         see(page, "Checked in your browser");
 
@@ -216,12 +224,12 @@ class ExplorerBrowsingIT extends InBrowser {
 
         follow(page, page.locator("tbody a").first());
         assertThat(page.locator("h1")).hasText("DEMO (issuer: node1)");
-        assertThat(page.innerText("dt:text-is('Supply') + dd")).isEqualTo("2,000,000 DEMO");
+        assertThat(page.innerText("dt:text-is('Supply') + dd")).isEqualTo("3,000,000 DEMO");
         assertThat(rows(card(page, "Holders")))
                 .hasSize(10)
-                .startsWith("bob 1,040,000 DEMO 52.00%", "alice 750,000 DEMO 37.50%");
+                .startsWith("bob 1,040,000 DEMO 34.67%", "node1 1,000,000 DEMO 33.33%", "alice 750,000 DEMO 25.00%");
         follow(page, page.getByText("Next page"));
-        assertThat(rows(card(page, "Holders"))).first().asString().endsWith("12,000 DEMO 0.60%");
+        assertThat(rows(card(page, "Holders"))).first().asString().endsWith("13,000 DEMO 0.43%");
 
         search(page, "EUR");
         see(page, "5,000.00 EUR");
@@ -234,6 +242,91 @@ class ExplorerBrowsingIT extends InBrowser {
         awaitScreen(page, "transactions/" + transfer.transactionId());
         search(page, Town.id(Town.key(99)));
         see(page, "found no block, transaction, token or used account");
+    }
+
+    @Test
+    void searchTakesOtherNotationsAndOnlyListsWhatCouldMislead() {
+        Page page = onDevnet("en", 1_280);
+        String id = transfer.transactionId().toString();
+        search(page, "demo@node1");
+        awaitScreen(page, "tokens/" + demo);
+        search(page, "0x" + id);
+        awaitScreen(page, "transactions/" + id);
+
+        for (String ofStranger : List.of("GOLD", "GOLD@" + Town.id(IMPOSTOR))) {
+            go(page, "search?q=" + ofStranger);
+            see(page, "Check the issuer");
+            assertThat(page.locator("tbody a")).hasText(Pattern.compile("^GOLD \\(issuer: [0-9a-f]{12}…\\)$"));
+        }
+        go(page, "blocks/" + transfer.height());
+        String block = page.innerText("dt:text-is('Hash') + dd code");
+        for (String path : List.of("transactions/" + id, "accounts/" + alice, "blocks/" + block)) {
+            go(page, "search?q=" + path.split("/")[1].substring(0, 8));
+            assertThat(page.locator("tbody a")).hasAttribute("href", "#/" + path);
+        }
+        go(page, "search?q=" + Town.id(Town.key(99)).toString().substring(0, 8));
+        see(page, "Others need the whole id.");
+        go(page, "accounts");
+        assertThat(withText(page.locator("tr"), "The keeper")).containsText("calls of contracts that are due");
+    }
+
+    @Test
+    void formsTakeNamesAndShowTheIdsThatTheyStandFor() throws IOException {
+        Page page = onDevnet("en", 1_280);
+        AccountId bob = Town.id(devnetKey("bob"));
+        go(page, "contracts/token/Transferred");
+        page.getByLabel("Field").selectOption("value.to");
+        page.getByLabel(Pattern.compile("^Value")).fill("Bob");
+        press(page, "Filter");
+        awaitScreen(page, "contracts/token/Transferred?where=value.to%3Aeq%3A" + bob);
+        assertThat(rows(page.locator("main"))).singleElement().asString().contains("alice bob 250,000 DEMO");
+
+        go(page, "contracts/token");
+        Locator form = TokenPageIT.open(page, "Transfer");
+        Locator asset = TokenPageIT.field(form, "Asset");
+        for (String unclear : List.of("DEMO", "GOLD", "DEMO@bob")) {
+            asset.fill(unclear);
+            assertRejected(asset, "No token was found. Choose one from the list, or type SYMBOL@ISSUER.");
+        }
+        assertThat(form.locator("option[value='" + demo + "']")).hasText("DEMO (issuer: node1)");
+        assertThat(withText(form.locator("option"), "GOLD (issuer: ")).hasCount(1);
+        asset.fill("DEMO@node1");
+        Locator to = TokenPageIT.field(form, "To");
+        to.fill("carol");
+        assertRejected(to, "No account has this name. An id has 64 characters.");
+        to.fill("bob");
+        assertThat(form.locator(".resolved code")).hasText(new String[] {demo.toString(), bob.toString()});
+        TokenPageIT.field(form, "Amount DEMO").fill("5");
+        Locator memo = TokenPageIT.field(form, "Memo");
+        memo.fill("rent");
+        assertThat(memo.evaluate("field => field.validationMessage")).asString().startsWith("Put text: before text");
+        memo.fill("text:rent");
+        see(page, "Transfer 5 DEMO to bob");
+        inspect(page, "browse-form");
+    }
+
+    @Test
+    void aNameOfTwoAccountsIsAnErrorInAForm() {
+        Page page = visitor("en", 1_280, explorer);
+        page.route("**/v1/status", route -> {
+            String twin = "\"accountNames\":[{\"name\":\"node1\",\"account\":\"" + Town.id(IMPOSTOR) + "\"},";
+            APIResponse status = route.fetch();
+            route.fulfill(new Route.FulfillOptions()
+                    .setResponse(status)
+                    .setBody(status.text().replace("\"accountNames\":[", twin)));
+        });
+        page.reload();
+        go(page, "contracts/token");
+        Locator form = TokenPageIT.open(page, "Transfer");
+        Map.of("Asset", "DEMO@node1", "To", "node1").forEach((label, name) -> {
+            TokenPageIT.field(form, label).fill(name);
+            assertRejected(TokenPageIT.field(form, label), "Several accounts have this name. Enter an id instead.");
+        });
+        page.unrouteAll();
+    }
+
+    private static void assertRejected(Locator field, String message) {
+        assertThat(field).hasJSProperty("validationMessage", message);
     }
 
     @Test
@@ -250,7 +343,7 @@ class ExplorerBrowsingIT extends InBrowser {
         page.locator("select").nth(1).selectOption("Transfer");
         press(page, "Filter");
         awaitScreen(page, "transactions?account=alice&contract=token&call=Transfer");
-        assertThat(rows(main)).hasSize(2);
+        assertThat(main.locator("tbody .badge")).hasText(new String[] {"reverted", "succeeded"});
 
         page.reload();
         page.getByLabel("Outcome").selectOption("REVERTED");

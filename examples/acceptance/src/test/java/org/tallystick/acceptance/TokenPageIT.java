@@ -79,7 +79,10 @@ class TokenPageIT extends InBrowser {
             field(form, "Amount EUR").fill("500");
             send(form);
             see(page, "has 100.00 EUR, but needs 500.00 EUR.");
+            field(form, "Asset").fill("EUR@" + own);
+            assertThat(form.locator(".resolved code")).hasText(euro.toString());
             field(form, "Amount EUR").fill("12.5");
+            field(form, "Memo").fill("text:café");
             see(page, "Transfer 12.50 EUR to");
             send(form);
             see(page, "12.50 EUR was transferred from");
@@ -98,6 +101,8 @@ class TokenPageIT extends InBrowser {
                 see(dutch, "12,50 EUR");
                 inspect(dutch, "token-" + path.replaceAll("/.{64}$|^contracts/token/", ""));
             }
+            dutch.locator("tbody a[href^='#/transactions/']").last().click();
+            assertThat(dutch.locator("dd:has(> .soft + bdi)").first()).hasText("text:café");
             go(page, "accounts/" + new ContractId("till").account());
             see(page, "None: only the contract acts for this account");
             assertThat(page.locator("main dd a[href='#/contracts/till']")).hasText("till");
@@ -162,14 +167,14 @@ class TokenPageIT extends InBrowser {
         see(page, "100.00 EUR was issued to");
     }
 
-    private static Locator open(Page page, String call) {
+    static Locator open(Page page, String call) {
         String summary = "summary:text-is('" + call + "')";
         page.click(summary);
         return page.locator("details:has(> " + summary + ")");
     }
 
     /** Finds an input by the start of its label, which can have a hint after the field's name. */
-    private static Locator field(Locator form, String label) {
+    static Locator field(Locator form, String label) {
         return form.getByLabel(Pattern.compile("^" + label.replace(" ", " ?")));
     }
 

@@ -2,7 +2,7 @@
 // their id. Any other name is chosen by a single party, so the id follows it in a style that a name cannot imitate.
 import { accountOf, safeText } from '../../tallystick.js';
 import { el, fill, link, short } from './elements.js';
-import { canBrowse, givenNames, isLimitedReader, session, shownSchema } from './session.js';
+import { canBrowse, givenNames, hasProjection, isLimitedReader, session, shownSchema } from './session.js';
 import { phrase } from './texts.js';
 
 /** @import { Child } from './elements.js' */
@@ -30,12 +30,16 @@ export function accountName(id) {
 }
 
 /**
- * @param {string} typed an id, or a name that is shown without an id, in any case
+ * @param {string} typed an id, a name that is shown without an id, or `contract:NAME`, in any case
  * @returns {string[]} the ids of the accounts that it can mean
  */
 export function accountsNamed(typed) {
   const text = typed.toLowerCase();
-  const names = [...session.names, ...givenNames().map(({ account, name }) => [account, name])];
+  const names = [
+    ...session.names,
+    ...givenNames().map(({ account, name }) => [account, name]),
+    ...Array.from(session.contractAccounts, ([account, contract]) => [account, `contract:${contract}`]),
+  ];
   const named = names.filter(([, name]) => name.toLowerCase() === text).map(([id]) => id);
   return /^[0-9a-f]{64}$/.test(text) ? [text] : [...new Set(named)];
 }
@@ -89,7 +93,7 @@ export function mainRole(rows, now) {
  * @returns {Promise<any[]>} none without that contract, the lists or the right to read them
  */
 async function rowsOf(contract, table, id) {
-  if (!shownSchema(contract) || session.status.projectionLag == null) {
+  if (!shownSchema(contract) || !hasProjection()) {
     return [];
   }
   const path = `/v1/contracts/${contract}/rows/${table}`;

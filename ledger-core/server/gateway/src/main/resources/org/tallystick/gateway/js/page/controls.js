@@ -1,12 +1,15 @@
 // Input controls for any contract's values, generated from its schema.
 import { personalRecordOf } from '../client/attachments.js';
+import { toHex, utf8 } from '../client/bytes.js';
 import { DURATION } from '../client/scalars.js';
 import { keyTypeOf } from '../client/values.js';
+import { accountsNamed } from './account-names.js';
 import { disclosure, el, fill, note } from './elements.js';
 import { DECIMAL_SIGN, TIME_UNITS, UNLIMITED, unitOf } from './formats.js';
 import { assetPath, contentType, fieldsOf, inRecord, title, unitPath, withShownUnit } from './labels.js';
-import { lookUpNamedAsset, session } from './session.js';
+import { assetFieldNames, canBrowse, lookUpNamedAsset, session } from './session.js';
 import { findText, phrase, t } from './texts.js';
+import { knownTokens, tokensNamed } from './tokens.js';
 
 /** @import { Field, Schema, ValueType } from '../../tallystick.js' */
 /** @import { Attributes, Child } from './elements.js' */
@@ -149,22 +152,89 @@ function durationControl(name) {
 }
 
 /**
- * An account's id, or `contract:NAME` for a contract of this ledger.
+ * An id, or a name for it. A name is resolved when it is typed and its id is shown, so the user sees what is signed.
+ * @param {string} name
+ * @param {Attributes} attributes
+ * @param {{hint: string, suggestions: string[][], resolve: (typed: string) => Promise<{id?: string, error?: string}>}} options
+ * @returns {Control}
+ */
+function namedIdField(name, attributes, { hint, suggestions, resolve }) {
+  const shownId = el('small.resolved', { 'aria-live': 'polite' });
+  let value = '';
+  /** @param {{target: HTMLInputElement}} event */
+  const oninput = async ({ target: field }) => {
+    const typed = field.value;
+    value = /^(?:0x)?([0-9a-f]{64})$/.exec(tidyHex(typed))?.[1] ?? '';
+    field.setCustomValidity(value ? '' : t('common.working'));
+    fill(shownId);
+    if (value) {
+      return;
+    }
+    const { id = '', error = '' } = await resolve(typed.trim());
+    if (field.value === typed) {
+      value = id;
+      field.setCustomValidity(error);
+      fill(shownId, id && [`${t('common.id')}: `, el('code', id)]);
+      shownId.dispatchEvent(new Event('input', { bubbles: true })); // makes the form re-read its values
+    }
+  };
+  const { node } = textField(name, { required: true, oninput, ...attributes }, { hint, suggestions });
+  return { node: [node, shownId], read: () => value };
+}
+
+/**
+ * An account's id or name, or `contract:NAME` for a contract of this ledger.
  * @param {string} name
  */
 function accountField(name) {
   /** @param {string} typed */
-  const parse = (typed) => {
-    const text = tidyHex(typed);
-    return [...session.contractAccounts].find(([, contract]) => text === `contract:${contract}`)?.[0] ?? text;
+  const resolve = async (typed) => {
+    const ids = accountsNamed(typed);
+    if (ids.length === 0 && /^contract:/i.test(typed)) {
+      return { error: t('form.noSuchContract') };
+    }
+    return ids.length === 1 ? { id: ids[0] } : { error: t(ids.length > 1 ? 'form.ambiguous' : 'form.noSuchAccount') };
   };
-  const oninput = (/** @type {Event} */ event) => {
-    const field = /** @type {HTMLInputElement} */ (event.target);
-    field.setCustomValidity(parse(field.value).startsWith('contract:') ? t('form.noSuchContract') : '');
-  };
-  const attributes = { required: true, pattern: `${ID_ATTRIBUTES.pattern}|\\s*contract:.*`, oninput };
   const own = session.key ? [[session.key.account, t('key.title')]] : [];
-  return textField(name, attributes, { hint: t('form.accountHint'), parse, suggestions: [...own, ...session.names] });
+  return namedIdField(name, {}, { hint: t('form.accountHint'), suggestions: [...own, ...session.names], resolve });
+}
+
+/**
+ * A token's id, or `SYMBOL@ISSUER`. A symbol alone is an error, because any account can use it.
+ * @param {string} name
+ */
+function tokenField(name) {
+  /** @param {string} typed */
+  const resolve = async (typed) => {
+    const ids = await tokensNamed(typed);
+    if (ids.length > 1) {
+      return { error: t('form.ambiguous') };
+    }
+    return session.assets.has(ids[0]) ? { id: ids[0] } : { error: t('form.noSuchToken') };
+  };
+  const list = el('datalist', { id: `known-${suggestionLists++}` });
+  const onfocus = async () => fill(list, optionElements(await knownTokens()));
+  const options = { hint: t('form.tokenHint'), suggestions: [], resolve };
+  const { node, read } = namedIdField(name, { list: list.id, onfocus }, options);
+  return { node: [node, list], read };
+}
+
+/**
+ * Hexadecimal digits, or text after `text:`, as in the CLI.
+ * @param {ValueType} type
+ * @param {string} name
+ */
+function bytesField({ max = 0 }, name) {
+  /** @param {string} typed */
+  const parse = (typed) =>
+    typed.startsWith('text:') ? toHex(utf8(typed.slice('text:'.length))) : tidyHex(typed).replace(/^hex:/, '');
+  /** @param {{target: HTMLInputElement}} event */
+  const oninput = ({ target: field }) => {
+    const hex = parse(field.value);
+    const isValid = /^([0-9a-f]{2})*$/.test(hex) && hex.length <= 2 * max;
+    field.setCustomValidity(isValid ? '' : phrase('form.notBytes', { max }).join(''));
+  };
+  return textField(name, { oninput }, { hint: t('form.bytesHint'), parse });
 }
 
 /**
@@ -427,10 +497,8 @@ export function control(schema, type, name = '') {
       return checkbox(name);
     case 'text':
       return textField(name, { maxlength: type.max }, { hint: type.published ? t('form.published') : undefined });
-    case 'bytes': {
-      const attributes = { pattern: '([0-9a-fA-F]{2})*', maxlength: 2 * (type.max ?? 0) };
-      return textField(name, attributes, { hint: t('form.bytesHint'), parse: tidyHex });
-    }
+    case 'bytes':
+      return bytesField(type, name);
     case 'instant': {
       const attributes = { type: 'datetime-local', required: true };
       return textField(name, attributes, { parse: (typed) => new Date(typed).toISOString() });
@@ -445,10 +513,10 @@ export function control(schema, type, name = '') {
       return decimalField(type, name);
     case 'account':
       return accountField(name);
-    case 'hash': {
-      const suggestions = type.name === 'asset' ? [...session.assets] : [];
-      return textField(name, ID_ATTRIBUTES, { hint: t('form.hexHint'), parse: tidyHex, suggestions });
-    }
+    case 'hash':
+      return type.name && assetFieldNames().has(type.name) && canBrowse('token')
+        ? tokenField(name)
+        : textField(name, ID_ATTRIBUTES, { hint: t('form.hexHint'), parse: tidyHex });
     case 'key':
     case 'signature':
       return textField(name, { required: true, pattern: 'ed25519:[0-9a-f:]+' }, { hint: 'ed25519:…', parse: tidyHex });

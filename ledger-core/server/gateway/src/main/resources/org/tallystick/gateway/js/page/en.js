@@ -90,7 +90,7 @@ export const EN = {
   'name.cause': 'cause',
 
   // Transaction status
-  'status.SUCCEEDED': 'final',
+  'status.SUCCEEDED': 'succeeded',
   'status.REPEATED': 'repeated',
   'status.REVERTED': 'reverted',
   'status.FAILED': 'failed',
@@ -215,7 +215,7 @@ export const EN = {
   'recovery.accepted': 'Accepted in this browser. Try again now.',
 
   // Forms for calls and queries
-  'form.otherDecimals': 'The governors’ asset with this symbol has other decimals than yours. Propose with the CLI.',
+  'form.otherDecimals': 'The governors’ token with this symbol has other decimals than yours. Propose with the CLI.',
   'form.smallestParts': 'in the smallest parts, such as cents',
   'form.send': 'Sign and send',
   'fee.offer': 'This call costs at most {max} {symbol}.',
@@ -239,9 +239,14 @@ export const EN = {
   'form.unit.minute': 'minutes',
   'form.unit.second': 'seconds',
   'form.hexHint': '64 characters: 0–9 and a–f',
-  'form.accountHint': '64 characters: 0–9 and a–f, or contract:NAME',
+  'form.accountHint': 'A name, an id, or contract:NAME',
+  'form.tokenHint': 'A token from the list, SYMBOL@ISSUER, or an id',
+  'form.ambiguous': 'Several accounts have this name. Enter an id instead.',
+  'form.noSuchAccount': 'No account has this name. An id has 64 characters.',
+  'form.noSuchToken': 'No token was found. Choose one from the list, or type SYMBOL@ISSUER.',
   'form.noSuchContract': 'This ledger has no contract with this name.',
-  'form.bytesHint': 'Hexadecimal; may stay empty',
+  'form.bytesHint': 'text:YOUR TEXT, or hexadecimal; may stay empty',
+  'form.notBytes': 'Put text: before text, or type pairs of hexadecimal digits. At most {max} bytes.',
   'form.needKey': 'To make a call you need a key: see {link}.',
   'form.personal':
     'These personal data do not go on the ledger. They are stored off-chain, encrypted, and can be erased.',
@@ -386,6 +391,8 @@ export const EN = {
   'accounts.title': 'Accounts',
   'accounts.named': 'Accounts with a name',
   'accounts.addressBook': 'In this node’s address book',
+  'accounts.keeper': 'Built in: sends the calls of contracts that are due',
+  'accounts.governors': 'Built in: sends the calls of approved proposals',
   'accounts.holders': 'Accounts with a balance',
 
   'tokens.title': 'Tokens',
@@ -405,9 +412,11 @@ export const EN = {
   'token.amount': 'Amount',
   'token.in': 'in',
   'token.out': 'out',
-  'token.sent': 'sent',
-  'token.received': 'received',
-  'token.transferred': 'transferred',
+  'token.sent': 'transfers sent',
+  'token.received': 'transfers received',
+  'token.transferred': 'transfers',
+  'token.issues': 'newly issued tokens',
+  'token.burns': 'burned tokens',
   'token.issued': 'issued',
   'token.burned': 'burned',
 
@@ -432,7 +441,7 @@ export const EN = {
   'about.members': 'Admits organisations, nodes and accounts.',
   'about.registry': 'Stores the smart contract versions.',
   'about.staking': 'Elects the validators by their stake, and shares the fees among them.',
-  'about.token': 'Issues assets and transfers them.',
+  'about.token': 'Issues and transfers tokens, which this contract calls assets.',
 
   'contract.outdated': 'A newer version has taken effect since you opened this screen.',
   'contract.showNewer': 'Show the newer version',
@@ -619,6 +628,8 @@ export const EN = {
   'search.unusedId':
     'This node found no block, transaction, token or used account with this id. Open it as an account: {account}',
   'search.hidden': 'What is hidden for your role was not searched.',
+  'search.shortened':
+    'A shortened id finds only named accounts and the newest blocks and transactions. Others need the whole id.',
   'search.noProjection': 'Without an SQL projection, this node finds only tokens whose issuer has a name.',
   'search.node': 'Node',
 

@@ -91,7 +91,7 @@ export const NL = {
   'name.cause': 'oorzaak',
 
   // Transaction status
-  'status.SUCCEEDED': 'definitief',
+  'status.SUCCEEDED': 'geslaagd',
   'status.REPEATED': 'herhaald',
   'status.REVERTED': 'geweigerd',
   'status.FAILED': 'mislukt',
@@ -223,7 +223,7 @@ export const NL = {
   'recovery.accepted': 'Aanvaard in deze browser. Probeer het nu opnieuw.',
 
   // Forms for calls and queries
-  'form.otherDecimals': 'Dit tegoed heeft bij de bestuurders andere decimalen dan bij u. Stel het voor met de CLI.',
+  'form.otherDecimals': 'Dit token heeft bij de bestuurders andere decimalen dan bij u. Stel het voor met de CLI.',
   'form.smallestParts': 'in de kleinste delen, zoals centen',
   'form.send': 'Onderteken en verstuur',
   'fee.offer': 'Deze opdracht kost hoogstens {max} {symbol}.',
@@ -247,9 +247,14 @@ export const NL = {
   'form.unit.minute': 'minuten',
   'form.unit.second': 'seconden',
   'form.hexHint': '64 tekens: 0–9 en a–f',
-  'form.accountHint': '64 tekens: 0–9 en a–f, of contract:NAAM',
+  'form.accountHint': 'Een naam, een id, of contract:NAAM',
+  'form.tokenHint': 'Een token uit de lijst, SYMBOOL@UITGEVER, of een id',
+  'form.ambiguous': 'Meerdere accounts hebben deze naam. Vul een id in.',
+  'form.noSuchAccount': 'Geen account heeft deze naam. Een id heeft 64 tekens.',
+  'form.noSuchToken': 'Geen token gevonden. Kies er een uit de lijst, of typ SYMBOOL@UITGEVER.',
   'form.noSuchContract': 'Dit grootboek heeft geen contract met deze naam.',
-  'form.bytesHint': 'Hexadecimaal; mag leeg blijven',
+  'form.bytesHint': 'text:UW TEKST, of hexadecimaal; mag leeg blijven',
+  'form.notBytes': 'Zet text: voor tekst, of typ paren hexadecimale cijfers. Hoogstens {max} bytes.',
   'form.needKey': 'Voor een opdracht hebt u een sleutel nodig: zie {link}.',
   'form.personal':
     'Deze persoonsgegevens komen niet in het grootboek. Ze worden ernaast bewaard, versleuteld, en zijn te wissen.',
@@ -395,6 +400,8 @@ export const NL = {
   'accounts.title': 'Accounts',
   'accounts.named': 'Accounts met een naam',
   'accounts.addressBook': 'In het adresboek van deze node',
+  'accounts.keeper': 'Ingebouwd: verstuurt opdrachten waarvan de termijn is verstreken',
+  'accounts.governors': 'Ingebouwd: verstuurt de opdrachten van goedgekeurde voorstellen',
   'accounts.holders': 'Accounts met een saldo',
 
   'tokens.title': 'Tokens',
@@ -414,9 +421,11 @@ export const NL = {
   'token.amount': 'Aantal',
   'token.in': 'bij',
   'token.out': 'af',
-  'token.sent': 'verstuurd',
-  'token.received': 'ontvangen',
-  'token.transferred': 'overgemaakt',
+  'token.sent': 'verstuurde overboekingen',
+  'token.received': 'ontvangen overboekingen',
+  'token.transferred': 'overboekingen',
+  'token.issues': 'nieuw uitgegeven tokens',
+  'token.burns': 'vernietigde tokens',
   'token.issued': 'uitgegeven',
   'token.burned': 'vernietigd',
 
@@ -441,7 +450,7 @@ export const NL = {
   'about.members': 'Laat organisaties, nodes en accounts toe.',
   'about.registry': 'Bewaart de versies van de contracten.',
   'about.staking': 'Kiest de validators naar hun inzet, en verdeelt de vergoedingen onder hen.',
-  'about.token': 'Geeft tegoeden uit en maakt ze over.',
+  'about.token': 'Geeft tokens uit en maakt ze over. Dit contract noemt ze tegoeden.',
 
   'contract.outdated': 'Sinds u dit scherm opende is een nieuwere versie ingegaan.',
   'contract.showNewer': 'Toon de nieuwere versie',
@@ -630,6 +639,8 @@ export const NL = {
   'search.unusedId':
     'Deze node vond geen blok, transactie, token of gebruikt account met dit id. Open het als account: {account}',
   'search.hidden': 'Wat voor uw rol verborgen is, is niet doorzocht.',
+  'search.shortened':
+    'Een ingekort id vindt alleen accounts met een naam en de nieuwste blokken en transacties. Typ anders het hele id.',
   'search.noProjection': 'Zonder lijsten vindt deze node alleen tokens van een uitgever met een naam.',
   'search.node': 'Node',
 

@@ -207,6 +207,10 @@ export function shownSchema(contract) {
   return session.client.contracts.get(contract);
 }
 
+export function hasProjection() {
+  return session.status.projectionLag != null;
+}
+
 /** Whether the reader's role is limited to some contracts. */
 export function isLimitedReader() {
   return session.status?.readableContracts != null;
@@ -288,7 +292,7 @@ export async function lookUpNamedAsset(named, issuer = session.key?.account) {
 }
 
 /** The names of the fields that hold the id of an asset, in any contract. */
-function assetFieldNames() {
+export function assetFieldNames() {
   const fields = [...session.client.contracts.values()].flatMap(({ types }) => Object.values(types).flat());
   return new Set(['asset', ...fields.map((field) => typeof field === 'object' && assetPath(field)?.at(-1))]);
 }

@@ -1,10 +1,11 @@
-// Balances and transfers of the built-in token, from the projection.
-import { accountLink } from './account-names.js';
+// Names, balances and transfers of the built-in token.
+import { assetId } from '../client/assets.js';
+import { accountLink, accountsNamed } from './account-names.js';
 import { badge, card, commas, el, link, table } from './elements.js';
 import { blockLink, quantity, time } from './formats.js';
 import { inRecord } from './labels.js';
-import { liveList } from './paging.js';
-import { read } from './session.js';
+import { PAGE_SIZE, liveList } from './paging.js';
+import { hasProjection, lookUpAssetsIn, read, session } from './session.js';
 import { t } from './texts.js';
 import { show, transactionLink } from './values.js';
 
@@ -37,6 +38,29 @@ export function tokenRows(name, parameters) {
 }
 
 /**
+ * Derives the ids that `SYMBOL@ISSUER` can mean. Afterwards, `session.assets` has those that exist. Never fails.
+ * @param {string} typed in any case; the issuer is a name or an id
+ * @returns {Promise<string[]>} one for each account with that name
+ */
+export async function tokensNamed(typed) {
+  const [, symbol, issuer] = /^([A-Z][A-Z\d.-]{0,31})@(.+)$/i.exec(typed) ?? [];
+  const issuers = symbol ? accountsNamed(issuer) : [];
+  const ids = await Promise.all(issuers.map((account) => assetId(account, symbol.toUpperCase())));
+  await lookUpAssetsIn(ids.map((asset) => ({ asset })));
+  return ids;
+}
+
+/**
+ * The tokens that the explorer has shown, and the first page of the projection. Never fails.
+ * @returns {Promise<Map<string, string>>} each symbol with its issuer, by id
+ */
+export async function knownTokens() {
+  const page = hasProjection() && (await tokenRows('assets', { limit: PAGE_SIZE }).catch(() => null));
+  await lookUpAssetsIn(page && page.rows.map(({ key }) => ({ asset: key })));
+  return session.assets;
+}
+
+/**
  * An amount with the decimals and symbol of its asset. The symbol alone does not identify that asset.
  * @param {string} asset
  * @param {string} units
@@ -53,17 +77,23 @@ export function tokenLink(asset) {
 /**
  * @param {TransferSource[]} sources
  * @param {string} id
- * @returns {Promise<Transfer[]>} the newest first
+ * @returns {Promise<{transfers: Transfer[], used: TransferSource[]}>} the newest first, and the sources that have any
  */
 async function latestTransfers(sources, id) {
   /** @type {Transfer[]} */
   const transfers = [];
-  for (const { event, field } of sources) {
+  const used = [];
+  for (const source of sources) {
+    const { event, field } = source;
     const { rows } = await tokenRows(event, { where: `value.${field}:eq:${id}`, order: '-', limit: LATEST_TRANSFERS });
     // A transfer to oneself is among those sent.
     transfers.push(...rows.filter(({ value }) => field !== 'to' || value.from !== id));
+    if (rows.length > 0) {
+      used.push(source);
+    }
   }
-  return transfers.sort((first, second) => Number(second.height) - Number(first.height)).slice(0, LATEST_TRANSFERS);
+  transfers.sort((first, second) => Number(second.height) - Number(first.height));
+  return { transfers: transfers.slice(0, LATEST_TRANSFERS), used };
 }
 
 /**
@@ -87,15 +117,15 @@ function transferTable(transfers, account) {
 }
 
 /**
- * The latest transfers, issues and burns, with links to the complete lists.
+ * The latest transfers, issues and burns, with links to the complete lists that are not empty.
  * @param {TransferSource[]} sources
  * @param {string} id of the asset or the account
  * @param {{isAccount?: boolean}} [options]
  */
 export async function transfersCard(sources, id, { isAccount } = {}) {
-  /** @param {Transfer[]} transfers */
-  const render = (transfers) => {
-    const links = sources.map(({ event, field, label }) =>
+  /** @param {{transfers: Transfer[], used: TransferSource[]}} latest */
+  const render = ({ transfers, used }) => {
+    const links = used.map(({ event, field, label }) =>
       link(`contracts/token/${event}?where=value.${field}:eq:${id}`, t(label)),
     );
     return transfers.length === 0

@@ -1,4 +1,5 @@
 // Renders any contract's values, calls and events using its schema and labels.
+import { fromHex, fromUtf8 } from '../client/bytes.js';
 import { stepEvent } from '../client/orders.js';
 import { revertMessage } from '../client/records.js';
 import { entriesOf, keyTypeOf } from '../client/values.js';
@@ -50,6 +51,27 @@ function showHex(hex, { whole }) {
   const name = session.assets.get(hex);
   const asset = name ? link(`tokens/${hex}`, name) : null;
   return whole ? [asset && [asset, ' '], el('code', hex)] : (asset ?? short(hex));
+}
+
+/**
+ * Renders bytes as `text:…` if they are printable UTF-8, as the CLI does, and in hexadecimal otherwise.
+ * @param {string} hex
+ * @param {ShowOptions} options
+ */
+function showBytes(hex, options) {
+  let text;
+  try {
+    text = fromUtf8(fromHex(hex));
+  } catch {
+    return showHex(hex, options);
+  }
+  if (safeText(text) !== text) {
+    return showHex(hex, options);
+  }
+  const characters = [...text];
+  const isCut = !options.whole && characters.length > MAX_TEXT_IN_SUMMARY;
+  const shown = isCut ? characters.slice(0, MAX_TEXT_IN_SUMMARY).join('') : text;
+  return [el('span.soft', 'text:'), showText(shown), isCut && '…'];
 }
 
 /**
@@ -140,8 +162,9 @@ export function show(schema, type, value, options = {}) {
     case 'hash':
     case 'key':
     case 'signature':
-    case 'bytes':
       return showHex(value, options);
+    case 'bytes':
+      return showBytes(value, options);
     case 'uuid':
       return el('code', String(value));
     case 'map':
@@ -364,14 +387,16 @@ function storedText({ contract, name, value }) {
  * @param {string} status
  * @param {Pick<Receipt, 'sender' | 'call' | 'events' | 'revert' | 'parts' | 'revertedPart' | 'revertPath'>} receipt
  * @param {string} [detail] as for `whyNot`; a proof has none
+ * @param {{omitsOutcome?: boolean}} [options] `omitsOutcome` is for a summary beside an `outcomeBadge`
  * @returns {Child}
  */
-export function story(status, receipt, detail) {
+export function story(status, receipt, detail, { omitsOutcome } = {}) {
   const { sender, call, events, parts } = receipt;
   const asked = () => phrase('value.asked', { sender: accountLink(sender), call: request(call, parts) });
   const labelled = events.filter((event) => label(schemaOf(event), event.name));
   if (labelled.length === 0) {
-    return [asked(), status !== 'SUCCEEDED' && [' ', statusBadge('bad', status), ' ', whyNot(receipt, detail)]];
+    const outcome = omitsOutcome ? el('br') : [statusBadge('bad', status), ' '];
+    return [asked(), status !== 'SUCCEEDED' && [' ', outcome, whyNot(receipt, detail)]];
   }
   const shown = labelled.slice(0, MAX_EVENTS_IN_SUMMARY);
   const isUntold = (parts?.map((part) => part.call) ?? [call]).some(

@@ -21,8 +21,8 @@ const LATEST_TRANSACTIONS = 10;
 const TRANSFERS = [
   { event: 'Transferred', field: 'from', label: 'token.sent' },
   { event: 'Transferred', field: 'to', label: 'token.received' },
-  { event: 'Issued', field: 'to', label: 'token.issued' },
-  { event: 'Burned', field: 'from', label: 'token.burned' },
+  { event: 'Issued', field: 'to', label: 'token.issues' },
+  { event: 'Burned', field: 'from', label: 'token.burns' },
 ];
 
 /** @param {string} id */

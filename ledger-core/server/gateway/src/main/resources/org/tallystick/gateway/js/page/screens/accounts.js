@@ -10,6 +10,9 @@ import { tokenAmount, tokenLink, tokenRows } from '../tokens.js';
 
 /** @param {string} id of an account with a name */
 function kindOf(id) {
+  if (id === session.keeperAccount || id === session.governorsAccount) {
+    return t(id === session.keeperAccount ? 'accounts.keeper' : 'accounts.governors');
+  }
   if (session.contractAccounts.has(id)) {
     return t('common.contract');
   }

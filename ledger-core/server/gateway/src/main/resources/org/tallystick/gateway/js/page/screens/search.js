@@ -1,21 +1,24 @@
-// Resolves a height, id, name or symbol. It opens the only match, or lists several; a stranger's token is always listed.
+// Resolves a height, id, name or symbol. It opens the only match, or lists several.
+// A stranger's token and the matches of a shortened id are always listed.
 import { assetId } from '../../client/assets.js';
 import { accountLink, accountsNamed } from '../account-names.js';
 import { FORBIDDEN } from '../actions.js';
-import { card, copyable, el, link, note, table } from '../elements.js';
+import { card, copyable, el, link, note, short, table } from '../elements.js';
 import { PAGE_SIZE } from '../paging.js';
-import { canBrowse, isLimitedReader, lookUpAssetsIn, read, session, shownSchema } from '../session.js';
+import { canBrowse, hasProjection, isLimitedReader, lookUpAssetsIn, read, session, shownSchema } from '../session.js';
 import { phrase, t } from '../texts.js';
-import { tokenRows } from '../tokens.js';
+import { tokenRows, tokensNamed } from '../tokens.js';
 import { ABSENT } from '../values.js';
 
 /** @import { LedgerError } from '../../../tallystick.js' */
 /** @import { QueryParameters } from '../../client/connection.js' */
+/** @import { Child } from '../elements.js' */
 /** @import { AddressParameters, Screen } from '../router.js' */
 
-/** @typedef {{path: string, kind: string, name: string | undefined, id?: string}} Match */
+/** @typedef {{path: string, kind: string, name: Child, id?: string}} Match */
 
-const ID = /^[0-9a-f]{64}$/;
+const ID = /^(?:0x)?([0-9a-f]{64})$/;
+const SHORTENED_ID = /^(?:0x)?([0-9a-f]{6,63})(?:…|\.{3})?$/;
 const SYMBOL = /^[A-Z][A-Z\d.-]{0,31}$/;
 
 /** Allows thousands separators, as displayed by the block explorer. */
@@ -23,16 +26,15 @@ const HEIGHT = /^\d[\d.,]{0,17}$/;
 
 const NOT_FOUND = 404;
 
+/** The number of blocks, and of transactions, that are compared with a shortened id. */
+const NEWEST = 100;
+
 /** The tables and events that show that an account is in use, each with its contract and field. */
 const TRACES = [
   ['token', 'balances', 'key.account'],
   ['access', 'holders', 'key.account'],
   ['token', 'Transferred', 'value.to'],
 ];
-
-function hasProjection() {
-  return session.status.projectionLag != null;
-}
 
 /**
  * @param {string} path of the gateway
@@ -43,6 +45,16 @@ function readIfVisible(path, parameters) {
   return read(path, parameters).catch((/** @type {LedgerError} */ error) =>
     error.status === NOT_FOUND || (error.status === FORBIDDEN && isLimitedReader()) ? null : Promise.reject(error),
   );
+}
+
+/** @param {string} id */
+function accountMatch(id) {
+  return { path: `accounts/${id}`, kind: t('common.account'), name: session.names.get(id) ?? short(id), id };
+}
+
+/** @param {string} id */
+function tokenMatch(id) {
+  return { path: `tokens/${id}`, kind: t('token.title'), name: session.assets.get(id) ?? id, id };
 }
 
 /** @param {string} text in lower case */
@@ -95,14 +107,45 @@ async function findId(id) {
 }
 
 /**
+ * The gateway has no index of prefixes, so this searches only the named accounts and the newest blocks and transactions.
+ * @param {string} prefix
+ * @returns {Promise<Match[]>}
+ */
+async function findPrefix(prefix) {
+  /** @type {{blocks: {hash: string, height: string}[]} | null} */
+  const chain = await readIfVisible('blocks', { limit: NEWEST });
+  /** @type {{transactions: {id: string}[]} | null} */
+  const page = await readIfVisible('transactions', { limit: NEWEST });
+  const blocks = (chain?.blocks ?? []).map(({ hash: id, height }) => ({
+    path: `blocks/${id}`,
+    kind: t('common.block'),
+    name: height,
+    id,
+  }));
+  const transactions = (page?.transactions ?? []).map(({ id }) => ({
+    path: `transactions/${id}`,
+    kind: t('common.transaction'),
+    name: short(id),
+    id,
+  }));
+  const accounts = [...session.names.keys()].map(accountMatch);
+  return [...accounts, ...blocks, ...transactions].filter(({ id }) => id.startsWith(prefix));
+}
+
+/**
  * The tokens of named issuers come first. They are derived from the symbol if the projection is absent, or if other
  * tokens with that symbol could crowd them out.
- * @param {string} symbol
+ * @param {string} typed a symbol, or `SYMBOL@ISSUER`
  * @returns {Promise<{matches: Match[], hasMore?: boolean, hasUnnamedIssuer?: boolean}>}
  */
-async function findTokens(symbol) {
+async function findTokens(typed) {
+  const symbol = typed.toUpperCase();
   if (!SYMBOL.test(symbol) || !canBrowse('token')) {
-    return { matches: [] };
+    const ids = await tokensNamed(typed);
+    const issuers = accountsNamed(typed.slice(typed.indexOf('@') + 1));
+    const isClear = issuers.length === 1 && session.names.has(issuers[0]);
+    const matches = ids.filter((id) => session.assets.has(id)).map(tokenMatch);
+    return { matches, hasUnnamedIssuer: matches.length > 0 && !isClear };
   }
   const page = hasProjection() && (await tokenRows('assets', { where: `value.symbol:eq:${symbol}`, limit: PAGE_SIZE }));
   const listed = page ? page.rows.map(({ key }) => key) : [];
@@ -115,7 +158,7 @@ async function findTokens(symbol) {
   }
   const matches = [...new Set([...ofNamedIssuers, ...listed])]
     .filter((id) => session.assets.has(id) || listed.includes(id))
-    .map((id) => ({ path: `tokens/${id}`, kind: t('token.title'), name: session.assets.get(id) ?? id, id }));
+    .map(tokenMatch);
   const hasUnnamedIssuer = matches.some(({ id }) => !derived.includes(id));
   return { matches, hasMore: Boolean(page && page.next), hasUnnamedIssuer };
 }
@@ -126,12 +169,7 @@ async function findTokens(symbol) {
  */
 async function findNames(text) {
   const block = HEIGHT.test(text) && `blocks/${text.replace(/\D/g, '')}`;
-  const accounts = accountsNamed(text).map((id) => ({
-    path: `accounts/${id}`,
-    kind: t('common.account'),
-    name: session.names.get(id),
-    id,
-  }));
+  const accounts = accountsNamed(text).map(accountMatch);
   const others = [
     block && (await readIfVisible(block)) && { path: block, kind: t('common.block'), name: text },
     shownSchema(text) && { path: `contracts/${text}`, kind: t('common.contract'), name: text },
@@ -153,21 +191,24 @@ function matchTable(matches) {
 async function search(typed) {
   const text = typed.toLowerCase();
   const hidden = isLimitedReader() && el('p.soft', t('search.hidden'));
-  if (ID.test(text)) {
-    return (await findId(text)) ?? card(null, phrase('search.unusedId', { account: accountLink(text) }), hidden);
+  const id = ID.exec(text)?.[1];
+  if (id) {
+    return (await findId(id)) ?? card(null, phrase('search.unusedId', { account: accountLink(id) }), hidden);
   }
-  const symbol = typed.toUpperCase();
-  const tokens = await findTokens(symbol);
-  const matches = [...(await findNames(text)), ...tokens.matches];
+  const tokens = await findTokens(typed);
+  const prefix = SHORTENED_ID.exec(text)?.[1];
+  const byPrefix = prefix ? await findPrefix(prefix) : [];
+  const matches = [...(await findNames(text)), ...tokens.matches, ...byPrefix];
+  const shortened = prefix && el('p.soft', t('search.shortened'));
   if (matches.length === 0) {
     const partial = !hasProjection() && canBrowse('token') && el('p.soft', t('search.noProjection'));
-    return card(null, phrase('search.noMatch', { text: el('bdi', typed) }), partial, hidden);
+    return card(null, phrase('search.noMatch', { text: el('bdi', typed) }), shortened, partial, hidden);
   }
   const warning = tokens.matches.length > 0 && note('warn', t('tokens.hint'));
-  const more = tokens.hasMore && el('p', link(`tokens?symbol=${symbol}`, t('rows.showAll')));
-  return matches.length === 1 && !tokens.hasUnnamedIssuer
+  const more = tokens.hasMore && el('p', link(`tokens?symbol=${typed.toUpperCase()}`, t('rows.showAll')));
+  return matches.length === 1 && !tokens.hasUnnamedIssuer && byPrefix.length === 0
     ? matches[0].path
-    : [warning, card(null, matchTable(matches), more)];
+    : [warning, card(null, matchTable(matches), more, shortened)];
 }
 
 /**

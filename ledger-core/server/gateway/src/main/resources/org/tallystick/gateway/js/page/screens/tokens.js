@@ -18,8 +18,8 @@ import { tokenAmount, tokenRows, transfersCard } from '../tokens.js';
 /** @type {TransferSource[]} */
 const TRANSFERS = [
   { event: 'Transferred', field: 'asset', label: 'token.transferred' },
-  { event: 'Issued', field: 'asset', label: 'token.issued' },
-  { event: 'Burned', field: 'asset', label: 'token.burned' },
+  { event: 'Issued', field: 'asset', label: 'token.issues' },
+  { event: 'Burned', field: 'asset', label: 'token.burns' },
 ];
 
 const HOLDERS_PER_PAGE = 10;
