@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -57,10 +58,14 @@ class TownCommandIT {
     }
 
     private void awaitMoment(ChildJvm town, BooleanSupplier moment) throws IOException {
-        await().atMost(TIMEOUT)
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(2))
-                .until(() -> moment.getAsBoolean() || !town.isAlive());
+        try {
+            await().atMost(TIMEOUT)
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(2))
+                    .until(() -> moment.getAsBoolean() || !town.isAlive());
+        } catch (ConditionTimeoutException e) {
+            throw new AssertionError("the town is stuck after " + printed + "\n" + errors() + "\n" + warnings(), e);
+        }
         assertThat(town.isAlive())
                 .as("%s%n%s%n%s", printed, errors(), warnings())
                 .isTrue();
