@@ -1,5 +1,6 @@
 package org.tallystick.acceptance;
 
+import static com.microsoft.playwright.options.WaitForSelectorState.DETACHED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.tallystick.acceptance.PageIT.go;
 
@@ -130,6 +131,8 @@ class NetworkPageIT extends InBrowser {
 
     private Page simulate(String language, int count, List<String> causes) {
         Page page = visitor(language, 360, gateway.uri() + "#/blocks");
+        page.click("footer button.copy"); // this browser denies access to the clipboard
+        page.waitForSelector("footer button.copy", new Page.WaitForSelectorOptions().setState(DETACHED));
         page.click("footer button"); // pauses live updates, which would restore the real status
         page.evaluate(SIMULATE_NETWORK, List.of(count, causes));
 

@@ -222,9 +222,13 @@ export function copyable(id, shown = el('code', id)) {
     button.classList.toggle('copied', isCopied);
   };
   button.onclick = async () => {
-    await navigator.clipboard.writeText(id);
-    showState(true);
-    setTimeout(showState, COPIED_MILLIS, false);
+    try {
+      await navigator.clipboard.writeText(id);
+      showState(true);
+      setTimeout(showState, COPIED_MILLIS, false);
+    } catch {
+      button.replaceWith(' ', el('code', id)); // access is denied, so the user must select the whole id
+    }
   };
   showState(false);
   return el('span.copyable', el('span', shown), button);
