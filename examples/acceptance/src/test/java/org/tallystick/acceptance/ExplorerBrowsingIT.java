@@ -253,8 +253,8 @@ class ExplorerBrowsingIT extends InBrowser {
         search(page, "0x" + id);
         awaitScreen(page, "transactions/" + id);
 
-        for (String ofStranger : List.of("GOLD", "GOLD@" + Town.id(IMPOSTOR))) {
-            go(page, "search?q=" + ofStranger);
+        for (String ofThirdParty : List.of("GOLD", "GOLD@" + Town.id(IMPOSTOR))) {
+            go(page, "search?q=" + ofThirdParty);
             see(page, "Check the issuer");
             assertThat(page.locator("tbody a")).hasText(Pattern.compile("^GOLD \\(issuer: [0-9a-f]{12}…\\)$"));
         }

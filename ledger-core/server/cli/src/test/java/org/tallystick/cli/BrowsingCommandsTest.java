@@ -45,7 +45,7 @@ import org.tallystick.schema.FieldType;
 @Tag("slow")
 class BrowsingCommandsTest {
     private static final PrivateKey BOB = PrivateKey.generate(new SecureRandom());
-    private static final PrivateKey STRANGER = PrivateKey.generate(new SecureRandom());
+    private static final PrivateKey THIRD_PARTY = PrivateKey.generate(new SecureRandom());
 
     @TempDir
     private static Path directory;
@@ -155,20 +155,20 @@ class BrowsingCommandsTest {
     }
 
     @Test
-    void aSymbolNeverSelectsAmongSeveralAssetsOrAStrangersAsset() {
-        Hash ofStranger = issue(STRANGER, "EUR");
+    void aSymbolNeverSelectsAmongSeveralAssetsOrAThirdPartysAsset() {
+        Hash ofThirdParty = issue(THIRD_PARTY, "EUR");
         String balance = "query token BalanceOf account=developer asset=";
-        assertThat(run(balance + "EUR", Exit.USAGE)).contains("no issuer that this node knows", ofStranger.toHex());
+        assertThat(run(balance + "EUR", Exit.USAGE)).contains("no issuer that this node knows", ofThirdParty.toHex());
 
         Hash ofBob = issue(BOB, "EUR");
         assertThat(run("call token Burn amount=1 asset=EUR", Exit.USAGE))
-                .contains("EUR is ambiguous", ofBob + "  EUR@bob", ofStranger + "  EUR@" + idOf(STRANGER));
+                .contains("EUR is ambiguous", ofBob + "  EUR@bob", ofThirdParty + "  EUR@" + idOf(THIRD_PARTY));
         ok("call token Burn amount=1 asset=EUR@bob");
         assertThat(run("call token Burn amount=9 asset=EUR@bob", Exit.REJECTED))
                 .contains("developer has 6 EUR, but needs 9 EUR. The asset is EUR@bob.");
 
         assertThat(ok(balance + ofBob)).isEqualTo("6 EUR");
-        assertThat(ok(balance + "EUR@" + idOf(STRANGER))).isEqualTo("7 EUR");
+        assertThat(ok(balance + "EUR@" + idOf(THIRD_PARTY))).isEqualTo("7 EUR");
         assertThat(run(balance + "EUR@developer", Exit.USAGE)).contains("developer has issued no asset EUR");
         assertThat(run(balance + "GBP", Exit.USAGE)).contains("asset: no account that this node knows", "GBP@ISSUER");
     }
@@ -317,9 +317,9 @@ class BrowsingCommandsTest {
     void anAccountsTransactionIsFoundHoweverOldItIs() {
         PrivateKey early = PrivateKey.generate(new SecureRandom());
         issue(early, "OLD");
-        var stranger = node.ledger().account(STRANGER);
+        var thirdParty = node.ledger().account(THIRD_PARTY);
         for (int block = 0; block < 1_001; block++) {
-            stranger.call(new TokenContract.Issue("NEW", idOf(STRANGER), Amount.of(1)))
+            thirdParty.call(new TokenContract.Issue("NEW", idOf(THIRD_PARTY), Amount.of(1)))
                     .join();
         }
 
@@ -344,7 +344,7 @@ class BrowsingCommandsTest {
     void aRoundOfTheDevnetsFeedIsBoundedAndEndsAtTheLastBlock() {
         long from = node.ledger().head().height() + 1;
         node.ledger()
-                .account(STRANGER)
+                .account(THIRD_PARTY)
                 .callInOrder(IntStream.range(0, 30)
                         .mapToObj(unused -> new TokenContract.Issue("LOAD", own, Amount.of(1)))
                         .toList())

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ModuleBundleTest {
     private static String bundle(Map<String, String> sources) {
-        return ModuleBundle.of("/page.js", "/shared.js"::equals, sources::get);
+        return ModuleBundle.of("/page.js", "/common.js"::equals, sources::get);
     }
 
     @Test
@@ -23,7 +23,7 @@ class ModuleBundleTest {
                 import {
                 el as element,
                 fill,
-                } from '../shared.js';
+                } from '../common.js';
                 import { SIZE } from './sizes.js';
                 export async function draw() {}
                 """,
@@ -31,7 +31,7 @@ class ModuleBundleTest {
                 "export const SIZE = `$1`;\nexport class Box {}\n");
 
         assertThat(bundle(sources)).isEqualTo("""
-            import * as $2 from './shared.js';
+            import * as $2 from './common.js';
             // /js/sizes.js
             const $3 = (() => {
             const SIZE = `$1`;
@@ -58,9 +58,9 @@ class ModuleBundleTest {
             strings = {
                 "export let count = 0;",
                 "export default 1;",
-                "export { el } from './shared.js';",
-                "import * as shared from './shared.js';",
-                "const shared = import('./shared.js');",
+                "export { el } from './common.js';",
+                "import * as common from './common.js';",
+                "const common = import('./common.js');",
                 "const url = import.meta.url;",
                 "import { own } from './screen.js';"
             })

@@ -1,5 +1,5 @@
 // Resolves a height, id, name or symbol. It opens the only match, or lists several.
-// A stranger's token and the matches of a shortened id are always listed.
+// A token of an unnamed issuer and the matches of a shortened id are always listed.
 import { assetId } from '../../client/assets.js';
 import { accountLink, accountsNamed } from '../account-names.js';
 import { FORBIDDEN } from '../actions.js';
