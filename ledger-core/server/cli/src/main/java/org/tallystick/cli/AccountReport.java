@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBusyException;
@@ -37,7 +36,6 @@ final class AccountReport {
     private static final int MAX_TRANSACTIONS = 10;
 
     private static final Duration PROJECTION_TIMEOUT = Duration.ofSeconds(5);
-    private static final long POLL_MS = 50;
 
     private final RunningNode node;
     private final Ledger ledger;
@@ -55,7 +53,7 @@ final class AccountReport {
     }
 
     /** Call it once. */
-    Reply reply() throws InterruptedException {
+    Reply reply() {
         lines.add(row("Account", printer.accounts().annotate(account.toString())));
         json.put("account", account);
         printer.accounts().nameOf(account).ifPresent(name -> json.put("name", name));
@@ -89,21 +87,15 @@ final class AccountReport {
         json.putAll(object("keys", record.keys(), "threshold", record.threshold(), "delegates", record.delegates()));
     }
 
-    private void addProjected() throws InterruptedException {
+    private void addProjected() {
         Optional<Projection> projection = ledger.service(Projection.class);
         if (projection.isEmpty()) {
             notes.add("Roles and balances are listed only with the setting projection=true. "
                     + "query token BalanceOf reads one balance.");
             return;
         }
-        long head = ledger.head().height();
-        long start = System.nanoTime();
-        while (ledger.head().height() - projection.get().lag().blocks() < head) {
-            if (System.nanoTime() - start > PROJECTION_TIMEOUT.toNanos()) {
-                notes.add("The projection is behind, so recent roles and assets may be missing.");
-                break;
-            }
-            TimeUnit.MILLISECONDS.sleep(POLL_MS);
+        if (!ProjectedRows.awaitHead(ledger, PROJECTION_TIMEOUT)) {
+            notes.add("The projection is behind, so recent roles and assets may be missing.");
         }
         try {
             addRoles();

@@ -1,5 +1,6 @@
 package org.tallystick.cli;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,8 @@ final class AssetNames {
 
     /** The most assets that are read from the projection, and listed in an error. */
     private static final int MAX_CANDIDATES = 10;
+
+    private static final Duration PROJECTION_TIMEOUT = Duration.ofSeconds(30);
 
     private final Ledger ledger;
     private final AccountNames accounts;
@@ -100,7 +103,12 @@ final class AssetNames {
                 .map(issuer -> TokenContract.assetId(issuer, symbol))
                 .filter(id -> find(id).isPresent())
                 .collect(Collectors.toCollection(TreeSet::new));
-        List<Hash> all = Stream.concat(known.stream(), projectedAssetsWith(symbol))
+        // Another party's asset could imitate one of an unnamed issuer, which only a complete search finds.
+        boolean isOwn = known.size() == 1
+                && ownIssuers(sender).anyMatch(issuer -> known.contains(TokenContract.assetId(issuer, symbol)));
+        boolean isCurrent = known.size() == 1 && !isOwn && ProjectedRows.awaitHead(ledger, PROJECTION_TIMEOUT);
+        Optional<List<Hash>> projected = projectedAssetsWith(symbol);
+        List<Hash> all = Stream.concat(known.stream(), projected.orElse(List.of()).stream())
                 .distinct()
                 .toList();
         if (all.isEmpty()) {
@@ -114,14 +122,21 @@ final class AssetNames {
                             .limit(MAX_CANDIDATES)
                             .map(id -> id + "  " + show(id))
                             .toList());
+        } else if (!isOwn && !(isCurrent && projected.isPresent())) {
+            throw new IllegalArgumentException(
+                    "without an up-to-date projection, this node cannot tell whether other assets have the symbol "
+                            + symbol + "; give the issuer too, as in " + show(all.get(0)));
         }
         return all.get(0);
     }
 
     /** Other contracts are left out, since one may create assets for any caller. */
     private Stream<AccountId> knownIssuers(Optional<AccountId> sender) {
+        return Stream.concat(accounts.parties(), ownIssuers(sender));
+    }
+
+    private Stream<AccountId> ownIssuers(Optional<AccountId> sender) {
         return Stream.of(
-                        accounts.parties(),
                         sender.stream(),
                         ledger.governance().ownGovernor().stream(),
                         Stream.of(GovernanceContract.ACCOUNT, FeesContract.ACCOUNT))
@@ -129,14 +144,16 @@ final class AssetNames {
     }
 
     /** Only the projection can search by symbol. What it finds can make a symbol ambiguous, but never selects an asset. */
-    private Stream<Hash> projectedAssetsWith(String symbol) {
+    private Optional<List<Hash>> projectedAssetsWith(String symbol) {
         try {
-            return ProjectedRows.where(ledger, TokenContract.ID, "assets", "value.symbol", symbol, MAX_CANDIDATES)
-                    .entries()
-                    .stream()
-                    .map(entry -> (Hash) entry.key());
+            return Optional.of(
+                    ProjectedRows.where(ledger, TokenContract.ID, "assets", "value.symbol", symbol, MAX_CANDIDATES)
+                            .entries()
+                            .stream()
+                            .map(entry -> (Hash) entry.key())
+                            .toList());
         } catch (LedgerBusyException e) {
-            return Stream.empty();
+            return Optional.empty();
         }
     }
 }

@@ -1,8 +1,10 @@
 package org.tallystick.cli;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.Projection;
@@ -16,6 +18,27 @@ import org.tallystick.schema.decoder.SchemaDecoder;
  * @param hasMore whether further rows may match
  */
 record ProjectedRows(List<SchemaDecoder.Entry> entries, boolean hasMore) {
+    private static final long POLL_MS = 50;
+
+    /** Waits until the projection has the node's current head. Returns false if there is none, after a timeout, or if interrupted. */
+    static boolean awaitHead(Ledger ledger, Duration timeout) {
+        Optional<Projection> projection = ledger.service(Projection.class);
+        long head = ledger.head().height();
+        long start = System.nanoTime();
+        while (projection.isPresent() && System.nanoTime() - start < timeout.toNanos()) {
+            if (ledger.head().height() - projection.get().lag().blocks() >= head) {
+                return true;
+            }
+            try {
+                TimeUnit.MILLISECONDS.sleep(POLL_MS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                break;
+            }
+        }
+        return false;
+    }
+
     /**
      * Returns the rows in which a field has a value; none if the node has no projection, or the ledger lacks the contract.
      *

@@ -314,12 +314,44 @@ class BrowsingCommandsTest {
     }
 
     @Test
+    void withoutAProjectionASymbolNeverSelectsAnotherPartysAsset(@TempDir Path home) {
+        NodeSettings settings = new NodeSettings(
+                "",
+                Map.of(
+                        Setting.DIRECTORY,
+                        home.toString(),
+                        Setting.LISTEN,
+                        "127.0.0.1:0",
+                        Setting.ADDRESS_BOOK,
+                        "bob=" + idOf(BOB),
+                        Setting.DEVELOPMENT,
+                        "true"));
+        try (Ledger ledger = settings.addServices(settings.builder(List.of(new Payroll())), Optional.empty())
+                .open()) {
+            ledger.ready().join();
+            Optional<CommandTarget> plain = Optional.of(new RunningNode(ledger, settings));
+            for (PrivateKey issuer : List.of(THIRD_PARTY, BOB)) {
+                ledger.account(issuer)
+                        .call(new TokenContract.Issue("EUR", idOf(BOB), Amount.of(7)))
+                        .join();
+            }
+            run(plain, "call token Issue symbol=OWN to=bob amount=3", Exit.OK);
+            String balance = "query token BalanceOf account=bob asset=";
+
+            assertThat(run(plain, balance + "EUR", Exit.USAGE)).contains("projection", "EUR@bob");
+            assertThat(run(plain, balance + "EUR@bob", Exit.OK)).isEqualTo("7 EUR");
+            assertThat(run(plain, balance + "OWN", Exit.OK)).isEqualTo("3 OWN");
+        }
+    }
+
+    @Test
     void anAccountsTransactionIsFoundHoweverOldItIs() {
         PrivateKey early = PrivateKey.generate(new SecureRandom());
         issue(early, "OLD");
         var thirdParty = node.ledger().account(THIRD_PARTY);
         for (int block = 0; block < 1_001; block++) {
-            thirdParty.call(new TokenContract.Issue("NEW", idOf(THIRD_PARTY), Amount.of(1)))
+            thirdParty
+                    .call(new TokenContract.Issue("NEW", idOf(THIRD_PARTY), Amount.of(1)))
                     .join();
         }
 
