@@ -25,7 +25,7 @@ spec:
           labelSelector: {matchLabels: {app: tallystick-bench}}
       containers:
         - name: bench
-          image: registry.example/tallystick-bench:0.10.0
+          image: registry.example/tallystick-bench:0.11.0-SNAPSHOT
           args: [--network=lan, "--load=clients=200,pause=0ms,node=own", --for=60s, --seed=1] # options of "lab cluster"
           env:
             - {name: VALIDATORS, value: "4"}

@@ -43,7 +43,7 @@ final class TestnetFiles {
     TestnetFiles(Path directory, TestnetLayout layout, String image) {
         Matcher imageParts = IMAGE.matcher(image);
         if (!imageParts.matches()) {
-            throw Exit.USAGE.because("give --image as REPOSITORY[:TAG], such as registry.example/tallystick:0.10.0");
+            throw Exit.USAGE.because("give --image as REPOSITORY[:TAG], such as registry.example/tallystick:0.11.0-SNAPSHOT");
         }
         this.directory = directory;
         this.layout = layout;
