@@ -276,6 +276,7 @@ public record Genesis(
         private Governance governance;
         private Economy economy;
         private ZoneId timeZone;
+        private Integer protocol;
 
         private Builder(String network, String engine, Instant timestamp) {
             this.network = network;
@@ -342,6 +343,15 @@ public record Genesis(
             return this;
         }
 
+        /**
+         * Sets the protocol version, overriding that of the {@link #parameters} (1 by default). Choose the highest for a new
+         * ledger. In a program that builds its genesis at every start, write the number, since it is part of the chain id.
+         */
+        public Builder protocol(int version) {
+            protocol = version;
+            return this;
+        }
+
         /** Adds a built-in contract at the given version (1 or higher). */
         public Builder contract(ContractId id, int version) {
             return contract(new ContractRef(id, version));
@@ -385,6 +395,9 @@ public record Genesis(
 
         private Parameters initialParameters() {
             Parameters.Builder first = parameters.toBuilder();
+            if (protocol != null) {
+                first.protocol(protocol);
+            }
             if (timeZone != null) {
                 first.timeZone(timeZone);
             }

@@ -43,11 +43,8 @@ public record Parameters(
         @MaxBytes(1024) Bytes engineSettings,
         @MaxBytes(PosixTimeZone.MAX_LENGTH) String timeZone,
         long idempotencyKeyLifetimeMs) {
-    /**
-     * The highest {@link #protocol} version this library supports. Protocol 2 charges resource units for each transaction
-     * signature after the first.
-     */
-    public static final int MAX_PROTOCOL = 2;
+    /** The highest {@link #protocol} version this library supports. */
+    public static final int MAX_PROTOCOL = 3;
 
     /** The hard limit on transactions per block. */
     public static final int MAX_BLOCK_TRANSACTIONS = 100_000;
@@ -55,7 +52,10 @@ public record Parameters(
     /** The maximum size of the engine settings, in bytes. */
     public static final int MAX_ENGINE_SETTINGS = 1024;
 
-    /** Defaults suitable for a cluster of a few organisations. */
+    /**
+     * Defaults suitable for a cluster of a few organisations. They never change, since chain ids depend on them, and so have
+     * protocol 1; see {@link Genesis.Builder#protocol}.
+     */
     public static final Parameters DEFAULT = new Parameters(
             1,
             1 << 20,

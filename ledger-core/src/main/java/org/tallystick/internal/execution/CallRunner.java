@@ -11,6 +11,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.internal.contract.IdempotencyKeys;
 import org.tallystick.internal.contract.LibraryReverts;
+import org.tallystick.internal.contract.ProtocolRule;
 import org.tallystick.internal.limiter.ExecutionLimitError;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -35,7 +36,7 @@ final class CallRunner {
 
     CallRunner(ContractSet contracts, Parameters parameters) {
         this.contracts = contracts;
-        this.billsExtraSignatures = parameters.protocol() >= 2;
+        this.billsExtraSignatures = ProtocolRule.BILLED_SIGNATURES.appliesTo(parameters);
     }
 
     /**

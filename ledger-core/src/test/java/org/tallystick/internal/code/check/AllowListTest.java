@@ -211,7 +211,7 @@ class AllowListTest {
      */
     @Test
     void theListChangesOnlyWithTheProtocol() throws IOException {
-        Map<Integer, String> digestsByProtocol = Map.of(2, "f5882ff91c67");
+        Map<Integer, String> digestsByProtocol = Map.of(2, "f5882ff91c67", 3, "f5882ff91c67");
         Map<String, Listed> records = new HashMap<>();
         for (String name : LibraryClasses.internalNames()) {
             LibraryRecords.find(name).ifPresent(listed -> records.put(name, listed));

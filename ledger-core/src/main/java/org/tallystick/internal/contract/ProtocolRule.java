@@ -1,0 +1,41 @@
+package org.tallystick.internal.contract;
+
+import org.tallystick.model.Parameters;
+
+/**
+ * The rules in which the protocol versions differ. Stored blocks must replay, so a rule never applies below its version, and
+ * the code that it replaces stays.
+ */
+public enum ProtocolRule {
+    /** Each signature of a transaction after the first costs resource units. */
+    BILLED_SIGNATURES(2),
+
+    /** Adding a governor raises the approval threshold to at least a majority. */
+    MAJORITY_OF_GOVERNORS(3),
+
+    /** A write to another organisation's log or store needs the writer's acceptance of its owner. */
+    ACCEPTED_OWNERS(3),
+
+    /** Replacing an allowance needs the expected one. */
+    EXPECTED_ALLOWANCES(3),
+
+    /** A built-in contract that cannot spend tokens receives none. */
+    NO_STRANDED_TOKENS(3),
+
+    /** Idempotency keys never expire, and count as the payer's state. */
+    PERMANENT_IDEMPOTENCY_KEYS(3),
+
+    /** Quotas apply from the admission of the second organisation. */
+    QUOTAS_FROM_SECOND_MEMBER(3);
+
+    private final int since;
+
+    ProtocolRule(int since) {
+        this.since = since;
+    }
+
+    /** Returns whether a ledger with these parameters has this rule. */
+    public boolean appliesTo(Parameters parameters) {
+        return parameters.protocol() >= since;
+    }
+}
