@@ -85,6 +85,20 @@ public interface LedgerState extends ContractCodecs, QueryClient {
     Optional<AccountRecord> keysBlocking(AccountId account);
 
     /**
+     * Returns whether the governors or this node's organisation have removed an account, and it has not been admitted since.
+     * The node then gives it no access of its own accord. Reads a few state entries on the calling thread.
+     *
+     * <p>The removal of an organisation counts for every account that has belonged to it. A removal by another member's
+     * gatekeeper does not count, unless it precedes protocol 3 and this node lacks the key history that shows whose it was.
+     *
+     * @return false on a ledger without members
+     */
+    @Experimental
+    default CompletableFuture<Boolean> isRemoved(AccountId account) {
+        throw new UnsupportedOperationException("only a node knows which removals count for it");
+    }
+
+    /**
      * Like {@link #query(ContractId, Bytes)}, but synchronous: blocks the calling thread on disk I/O and on any commit in
      * progress. It saves three thread hand-offs for callers that would wait anyway, and several threads can read concurrently.
      *

@@ -3,6 +3,9 @@ package org.tallystick.contract.members;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.tallystick.model.NodeId;
 
 /**
@@ -46,6 +49,11 @@ public record Directory(long admissions, List<Organisation> organisations) {
                 .filter(member -> member.nodes().contains(node))
                 .map(Organisation::name)
                 .findFirst();
+    }
+
+    /** Returns a mutable set of the members' admission numbers. */
+    Set<Long> numbers() {
+        return organisations.stream().map(Organisation::number).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns a copy with a new member, or this directory if the name already exists. */

@@ -407,6 +407,9 @@ public final class MembersContract extends RecordContract {
             requireGatekeeper(context, SystemContext.GLOBAL_SCOPE); // same rule as for a validator's node
         }
         if (before.removals() > 0) {
+            if (before.organisation().isEmpty()) {
+                FormerOrganisations.record(this, context, account);
+            }
             // Removal via the organisation is only implied by the entry about to be overwritten, so persist it now.
             removals.put(context, account, before.removals());
         }
@@ -440,6 +443,7 @@ public final class MembersContract extends RecordContract {
         if (seat.isPresent()) {
             require(byGovernors(context), new HoldsSeat(seat.get().name()));
         }
+        FormerOrganisations.record(this, context, account);
         removals.put(context, account, before.removals() + 1); // invalidates the account's roles
         accounts.remove(context, account);
         ActionTracker.recordWithRank(context, ACCOUNT_REMOVED, accounts.stateKey(account));

@@ -83,6 +83,16 @@ public final class ActionTracker {
         return Instant.ofEpochMilli(LastAction.read(state, keyOf(kind, subject)).at());
     }
 
+    /** Returns the id of the decision or transaction with the last such action; zero if there is none. */
+    public static Hash lastId(StateReader state, String kind, Bytes subject) {
+        return LastAction.read(state, keyOf(kind, subject)).by();
+    }
+
+    /** Whether a proposal has ever {@linkplain #recordWithRank recorded} such an action. */
+    public static boolean wasRecordedByGovernors(StateReader state, String kind, Bytes subject) {
+        return state.get(keyOf(kind + BY_GOVERNORS, subject)).isPresent();
+    }
+
     /** Records, for metrics, that an organisation has shortened a retention or cancellation period of its attachments. */
     public static void recordShortening(CallContext context, String organisation) {
         context.approvals().recordAction(SHORTENING, Bytes.utf8(organisation));
@@ -172,7 +182,8 @@ public final class ActionTracker {
         context.put(key, new LastAction(context.transactionId(), end, NEVER).encode());
     }
 
-    private static Bytes keyOf(String kind, Bytes subject) {
+    /** Returns the key in the library's table for a kind of entry and its subject. */
+    public static Bytes keyOf(String kind, Bytes subject) {
         Bytes matter = new CanonicalWriter(2 * Hash.SIZE)
                 .hash(Sha256.hash(Bytes.utf8(kind)))
                 .hash(Sha256.hash(subject))

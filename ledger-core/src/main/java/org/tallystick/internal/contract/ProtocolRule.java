@@ -13,6 +13,9 @@ public enum ProtocolRule {
     /** Adding a governor raises the approval threshold to at least a majority. */
     MAJORITY_OF_GOVERNORS(3),
 
+    /** The members contract records the organisations that an account has left. */
+    FORMER_ORGANISATIONS(3),
+
     /** A write to another organisation's log or store needs the writer's acceptance of its owner. */
     ACCEPTED_OWNERS(3),
 

@@ -22,6 +22,8 @@ import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Payer;
 import org.tallystick.contract.Query;
+import org.tallystick.contract.members.AccountRemovals;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.registry.Versions.ActiveVersion;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.query.QueryService;
@@ -46,6 +48,7 @@ import org.tallystick.spi.storage.StorageException;
 final class NodeState implements LedgerState {
     private final NodeSupervisor supervisor;
     private final LedgerSchemas schemas;
+    private final AccountRemovals removals = new AccountRemovals(this::history);
 
     NodeState(NodeSupervisor supervisor, Genesis genesis) {
         this.supervisor = supervisor;
@@ -112,6 +115,17 @@ final class NodeState implements LedgerState {
     @Override
     public Optional<AccountRecord> keysBlocking(AccountId account) {
         return readInline(queries -> queries.readInline(() -> queries.keysOf(account)));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> isRemoved(AccountId account) {
+        NodeParts node = supervisor.node();
+        return readInline(queries -> queries.readInline(() -> {
+            try (ChainView view = node.chain().view()) {
+                StateReads state = view::state;
+                return removals.isRemoved(state.of(MembersContract.ID), node.self(), account);
+            }
+        }));
     }
 
     private <T> T readInline(Function<QueryService, T> request) {

@@ -1,0 +1,67 @@
+package org.tallystick.contract.members;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.tallystick.codec.CanonicalReader;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.StateReader;
+import org.tallystick.internal.contract.ActionTracker;
+import org.tallystick.internal.contract.ProtocolRule;
+import org.tallystick.internal.contract.SystemContext;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+
+/**
+ * The numbers of the organisations that an account has left, for {@link AccountRemovals}. They are stored in the library's table,
+ * so the contract's schema is the same under every protocol.
+ *
+ * <p>An entry is never partial: an account that was removed before {@link ProtocolRule#FORMER_ORGANISATIONS} applied gets none.
+ */
+final class FormerOrganisations {
+    private static final String KIND = "former organisations";
+
+    private FormerOrganisations() {}
+
+    /** Records an account's organisation. Call it before the account's entry or removal count changes. */
+    static void record(MembersContract tables, CallContext context, AccountId account) {
+        if (!ProtocolRule.FORMER_ORGANISATIONS.appliesTo(
+                ((SystemContext) context).config().parameters())) {
+            return;
+        }
+        Optional<List<Long>> recorded = of(context, account);
+        if (recorded.isEmpty() && tables.removals.get(context, account).isPresent()) {
+            return;
+        }
+        Set<Long> numbers = new TreeSet<>(recorded.orElse(List.of()));
+        // A removed organisation settles the question for every node. Stopping there bounds the entry by the
+        // directory's size.
+        if (numbers.isEmpty() || MembersState.directory(context).numbers().containsAll(numbers)) {
+            tables.accounts.get(context, account).ifPresent(numbers::add);
+            CanonicalWriter out = new CanonicalWriter(Short.BYTES + numbers.size() * Long.BYTES).u16(numbers.size());
+            numbers.forEach(out::i64);
+            context.put(keyOf(account), out.toBytes());
+        }
+    }
+
+    /** Returns the recorded numbers; empty if the account has no entry. */
+    static Optional<List<Long>> of(StateReader state, AccountId account) {
+        return state.get(keyOf(account)).map(FormerOrganisations::decode);
+    }
+
+    private static List<Long> decode(Bytes value) {
+        try {
+            return CanonicalReader.whole(
+                    value, KIND, in -> in.list(in.u16("their count"), item -> item.i64("a number")));
+        } catch (MalformedException e) {
+            throw new IllegalStateException("the entry of an account's former organisations is malformed", e);
+        }
+    }
+
+    private static Bytes keyOf(AccountId account) {
+        return ActionTracker.keyOf(KIND, account.hash().toBytes());
+    }
+}
