@@ -39,6 +39,8 @@ import org.tallystick.contract.members.QuotaRecords.SetQuota;
 import org.tallystick.contract.members.QuotaRecords.Usage;
 import org.tallystick.internal.contract.ActionTracker;
 import org.tallystick.internal.contract.LibraryReverts;
+import org.tallystick.internal.contract.Organisations;
+import org.tallystick.internal.contract.ProtocolRule;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.text.Names;
 import org.tallystick.model.AccountId;
@@ -301,9 +303,23 @@ public final class MembersContract extends RecordContract {
             require(distinct, new ConfusableName(member.name()));
         }
         require(next.organisations().size() <= MAX_ORGANISATIONS, new DirectoryFull());
+        startCounting((SystemContext) context, all, next);
         directory.set(context, next);
         names.put(context, find(next, call.name()).number(), call.name());
         context.emit(new OrganisationChanged(call.name(), true));
+    }
+
+    /** Usage counts from the admission of the second organisation, so what remains from an earlier period is cleared. */
+    private void startCounting(SystemContext context, Directory before, Directory after) {
+        if (ProtocolRule.QUOTAS_FROM_SECOND_MEMBER.appliesTo(context.config().parameters())
+                && !isShared(before)
+                && isShared(after)) {
+            before.organisations().forEach(member -> usage.remove(context, Payer.of(member.name())));
+        }
+    }
+
+    private static boolean isShared(Directory all) {
+        return Organisations.isShared(all.organisations().stream().map(Organisation::name));
     }
 
     /**

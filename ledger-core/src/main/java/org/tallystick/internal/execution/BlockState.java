@@ -43,6 +43,7 @@ public final class BlockState implements StateReads {
     private final EpochInfo epochInfo;
     private final Versions versions;
     private final LongFunction<Hash> finalHashes;
+    private final MemberCache memberCache;
     private volatile BlockState parent;
 
     /** The results of an execution; {@code writes} are in the order of execution. */
@@ -90,6 +91,8 @@ public final class BlockState implements StateReads {
         this.epochInfo = executed.epochInfo();
         this.versions = ReleaseActivation.versions(parent, changes);
         this.finalHashes = parent.finalHashes;
+        boolean changesMembers = changes.keySet().stream().anyMatch(key -> MemberCache.dependsOn(key.key()));
+        this.memberCache = changesMembers ? new MemberCache() : parent.memberCache;
     }
 
     /** Creates the state of the last final block from the store; {@code finalHashes} maps heights to final block hashes. */
@@ -116,6 +119,7 @@ public final class BlockState implements StateReads {
         this.epochInfo = epochInfo;
         this.versions = versions;
         this.finalHashes = finalHashes;
+        this.memberCache = new MemberCache();
     }
 
     /** Returns a block's leaf hash in the history tree (RFC 6962). */
@@ -134,6 +138,10 @@ public final class BlockState implements StateReads {
             }
         }
         return store.get(key);
+    }
+
+    MemberCache memberCache() {
+        return memberCache;
     }
 
     PendingKeyFilter pendingKeys() {

@@ -12,12 +12,14 @@ import org.tallystick.contract.fees.FeesContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
+import org.tallystick.internal.contract.ProtocolRule;
 import org.tallystick.internal.execution.PrivilegedSenders.Roster;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.NodeId;
+import org.tallystick.model.Parameters;
 import org.tallystick.model.Transaction;
 
 /**
@@ -36,33 +38,40 @@ public final class PayerResolver {
     private static final Object NON_MEMBERS = new Object();
 
     private final Supplier<ContractSet> contracts;
+    private final Supplier<Parameters> parameters;
     private final boolean hasMembers;
     private final boolean hasFees;
     private final PrivilegedSenders privileged = new PrivilegedSenders();
-    private volatile Roster lastRoster = new Roster(1, Map.of(), Map.of());
+    private volatile Roster lastRoster = new Roster(1, false, Map.of(), Map.of());
 
-    /** Creates a resolver for a ledger without fees; {@code hasMembers} is for a closed or hybrid network. */
+    /** Creates a resolver for a ledger with default parameters and no fees; {@code hasMembers} is for a closed or hybrid network. */
     public PayerResolver(Supplier<ContractSet> contracts, boolean hasMembers) {
-        this(contracts, hasMembers, false);
+        this(contracts, () -> Parameters.DEFAULT, hasMembers, false);
     }
 
-    /** Creates a resolver for the ledger of a genesis. */
-    public PayerResolver(Supplier<ContractSet> contracts, Genesis genesis) {
-        this(contracts, genesis.lists(MembersContract.ID), genesis.economy().isPresent());
+    /** Creates a resolver for the ledger of a genesis, with the contracts and parameters that are active at each call. */
+    public PayerResolver(Supplier<ContractSet> contracts, Supplier<Parameters> parameters, Genesis genesis) {
+        this(
+                contracts,
+                parameters,
+                genesis.lists(MembersContract.ID),
+                genesis.economy().isPresent());
     }
 
     /** Creates a resolver for one block. */
-    public PayerResolver(ContractSet contracts) {
-        this(() -> contracts, contracts.has(MembersContract.ID), contracts.has(FeesContract.ID));
+    public PayerResolver(ContractSet contracts, Parameters parameters) {
+        this(() -> contracts, () -> parameters, contracts.has(MembersContract.ID), contracts.has(FeesContract.ID));
     }
 
-    private PayerResolver(Supplier<ContractSet> contracts, boolean hasMembers, boolean hasFees) {
+    private PayerResolver(
+            Supplier<ContractSet> contracts, Supplier<Parameters> parameters, boolean hasMembers, boolean hasFees) {
+        this.parameters = parameters;
         this.contracts = contracts;
         this.hasMembers = hasMembers;
         this.hasFees = hasFees;
     }
 
-    /** Whether the ledger has organisations, and therefore quotas. */
+    /** Whether the ledger has organisations. */
     public boolean hasMembers() {
         return hasMembers;
     }
@@ -88,14 +97,25 @@ public final class PayerResolver {
         }
         return BuiltInContracts.rulesOf(body)
                 .payingOrganisation(body, state, this)
-                .or(() -> MembersState.organisationOf(state.of(MembersContract.ID), body.sender()))
                 .map(Payer::of)
+                .or(() -> MemberCache.payerOf(body.sender(), state))
                 .orElse(OUTSIDERS);
     }
 
-    /** Returns the number of organisations that share the capacity; at least one. */
+    /** Returns whether organisations have quotas and shares of capacity. These limit them against each other, so a sole one has none. */
+    public boolean limitsOrganisations(StateReads state) {
+        return hasMembers
+                && (roster(state).isShared() || !ProtocolRule.QUOTAS_FROM_SECOND_MEMBER.appliesTo(parameters.get()));
+    }
+
+    /** Returns whether no quota applies to a sender's calls under a payer. Usually reads no state. */
+    public boolean isUnlimited(Payer payer, AccountId sender, StateReads state) {
+        return !limitsOrganisations(state) && MemberCache.isUnlimited(payer, sender, state);
+    }
+
+    /** Returns the number of organisations that have a share of the capacity; zero if it is not divided. */
     public int organisations(StateReads state) {
-        return roster(state).organisations();
+        return limitsOrganisations(state) ? roster(state).organisations() : 0;
     }
 
     /**

@@ -17,6 +17,7 @@ import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryContract.Progress;
 import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.contract.registry.Release;
+import org.tallystick.internal.contract.Organisations;
 import org.tallystick.internal.governance.Invitation;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.AccountId;
@@ -32,8 +33,12 @@ import org.tallystick.model.Validator;
  * only when it changes. Thread-safe.
  */
 final class PrivilegedSenders {
-    /** The number of organisations, and the organisation of each node and of each node's account. */
-    record Roster(int organisations, Map<NodeId, String> peers, Map<AccountId, String> nodes) {}
+    /**
+     * The number of organisations, and the organisation of each node and of each node's account.
+     *
+     * @param isShared see {@link Organisations#isShared}
+     */
+    record Roster(int organisations, boolean isShared, Map<NodeId, String> peers, Map<AccountId, String> nodes) {}
 
     private final StateMemo<Set<AccountId>> governors =
             new StateMemo<>(GovernanceContract.ID, PrivilegedSenders::governorsIn);
@@ -78,7 +83,7 @@ final class PrivilegedSenders {
     }
 
     Roster roster(StateReads state) {
-        return roster.in(state);
+        return MemberCache.roster(state, roster::in);
     }
 
     private static Set<AccountId> governorsIn(StateReader governance) {
@@ -114,6 +119,10 @@ final class PrivilegedSenders {
                 nodes.put(AccountCodec.idOf(node.key()), organisation.name());
             }
         }
-        return new Roster(Math.max(1, directory.organisations().size()), peers, nodes);
+        return new Roster(
+                Math.max(1, directory.organisations().size()),
+                Organisations.isShared(directory.organisations().stream().map(Directory.Organisation::name)),
+                peers,
+                nodes);
     }
 }

@@ -22,6 +22,7 @@ public final class StateOverlay implements StateReads {
     private AccessLog log; // null unless accesses are recorded
     private List<KeyWrite> keyWrites; // null unless the history of keys is recorded
     private int position;
+    private boolean changesMembers;
 
     /** The changes of this overlay that were read, and those that were made. */
     record AccessLog(
@@ -50,12 +51,22 @@ public final class StateOverlay implements StateReads {
 
     void change(HashedKey key, Optional<Bytes> value) {
         changes.put(key, value);
+        changesMembers = changesMembers || MemberCache.dependsOn(key.key());
         if (keyWrites != null && KeyWrite.hasHistory(key.key())) {
             keyWrites.add(KeyWrite.of(key, value, position));
         }
         if (log != null) {
             log.writes().add(Map.entry(key, value));
         }
+    }
+
+    StateReads below() {
+        return below;
+    }
+
+    /** Returns whether the {@link MemberCache} of the underlying state is outdated for this one. */
+    boolean changesMembers() {
+        return changesMembers;
     }
 
     /** Records further accesses in the given log; null ends the recording. */

@@ -39,8 +39,7 @@ public final class WritePermissions {
     private WritePermissions() {}
 
     static boolean isAdmitted(AccountId account, StateReads state) {
-        return MembersState.organisationOf(state.of(MembersContract.ID), account)
-                .isPresent();
+        return MemberCache.payerOf(account, state).isPresent();
     }
 
     static Optional<String> notAdmitted(Transaction body) {

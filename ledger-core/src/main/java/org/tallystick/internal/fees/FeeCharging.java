@@ -34,7 +34,8 @@ public final class FeeCharging implements ChargingPolicy {
 
     public FeeCharging(PendingBlock block) {
         this.block = block;
-        this.rules = new FeeRules(new PayerResolver(block.contracts()));
+        this.rules =
+                new FeeRules(new PayerResolver(block.contracts(), block.config().parameters()));
         this.prices = Prices.of(block.state(), block.timestamp());
     }
 

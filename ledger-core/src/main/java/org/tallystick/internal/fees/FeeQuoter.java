@@ -42,7 +42,9 @@ public record FeeQuoter(ContractSet contracts, BlockState head, StateReads state
         CallSimulator simulator = new CallSimulator(contracts, head, state, time);
         Transaction body = simulator.transaction(sender, contract, call);
         Prices prices = Prices.of(state, time);
-        if (new FeeRules(new PayerResolver(contracts)).assess(body, 0, prices, state) instanceof Assessment.Free) {
+        PayerResolver payers =
+                new PayerResolver(contracts, head.epochInfo().config().parameters());
+        if (new FeeRules(payers).assess(body, 0, prices, state) instanceof Assessment.Free) {
             return Optional.empty();
         }
         CallSimulator.Estimate estimate = simulator.estimate(body, reader);

@@ -69,6 +69,10 @@ public final class MempoolCoordinator {
         this.lastWarningMillis = clock.monotonicMillis() - 2 * WARNING_INTERVAL_MS;
     }
 
+    public PayerResolver payers() {
+        return payers;
+    }
+
     /** Returns the current payer of a transaction, assuming that its signatures are valid. May read the store. */
     Payer payerOf(Transaction body) {
         return payers.of(body, chain.head(), clock.now());

@@ -84,7 +84,7 @@ public final class MempoolFairShares {
     private final MempoolUsage reserved = new MempoolUsage(null);
     private final Map<Payer, Share> shares = new HashMap<>();
     private final UnpaidSlots unpaid = new UnpaidSlots();
-    private int organisations = 1; // as of the last transaction that was offered
+    private int organisations; // that have a share, as of the last transaction that was offered
     private Payer latest;
     private long latestAt;
     private long activeOtherUntil = Long.MIN_VALUE;
@@ -98,9 +98,10 @@ public final class MempoolFairShares {
         this.capacity = maxCapacity;
         this.maxPerSender = limits.maxPerSender();
         this.hasMembers = hasMembers;
+        this.organisations = hasMembers ? 1 : 0;
     }
 
-    /** Sets the number of organisations on the ledger. */
+    /** Sets the number of organisations that have a share; with zero, every payer may use the whole capacity. */
     void divideAmong(int count) {
         organisations = count;
     }
@@ -225,7 +226,7 @@ public final class MempoolFairShares {
         MempoolUsage held = share.held();
         if (ownCapacity(share.payer()).canAdd(held, size)) {
             // Others may exceed the total after it has shrunk. An organisation still gets its own share.
-            return (hasMembers ? maxCapacity : capacity).canAdd(ordinary, size);
+            return (organisations > 0 ? maxCapacity : capacity).canAdd(ordinary, size);
         }
         return capacity.canAdd(ordinary, size)
                 && (held.count() == 0 || capacity.dividedBy(2).canAdd(ordinary, size));
@@ -235,7 +236,7 @@ public final class MempoolFairShares {
         if (payer.isReserved()) {
             return RESERVED;
         }
-        return hasMembers ? capacity.dividedBy(2 * organisations) : capacity;
+        return organisations > 0 ? capacity.dividedBy(2 * organisations) : capacity;
     }
 
     /** Parked transactions are free and may stay for their entire lifetime, so they get at most half of the capacity. */
@@ -303,7 +304,7 @@ public final class MempoolFairShares {
 
     /** Whether a second organisation has sent a transaction shortly before the latest one. */
     boolean isContended() {
-        return latestAt < activeOtherUntil;
+        return organisations > 0 && latestAt < activeOtherUntil;
     }
 
     /**

@@ -24,7 +24,6 @@ import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.batch.BatchContract.RunDue;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
-import org.tallystick.contract.members.QuotaRecords;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.internal.contract.DueQuery;
 import org.tallystick.internal.query.PollingKeeper;
@@ -129,7 +128,7 @@ public final class DueCallKeeper implements LedgerService {
                 .thenApply(response -> wrap(contract, query, response.resultOrThrow()))
                 .thenCompose(calls -> calls.isEmpty()
                         ? CompletableFuture.completedFuture(calls)
-                        : requireQuota(now).thenApply(enough -> calls));
+                        : requireQuota().thenApply(enough -> calls));
     }
 
     private static List<Call<?>> wrap(ContractId contract, DueQuery query, Bytes response) {
@@ -143,12 +142,12 @@ public final class DueCallKeeper implements LedgerService {
     }
 
     /** A contract that always has due calls must not exhaust the quota that the organisation needs for its own calls. */
-    private CompletableFuture<Void> requireQuota(Instant now) {
+    private CompletableFuture<Void> requireQuota() {
         if (!ledger.genesis().lists(MembersContract.ID)) {
             return CompletableFuture.completedFuture(null);
         }
-        return ledger.query(new QuotaRecords.QuotaOf(account().id())).thenAccept(quotas -> {
-            if (quotas.stream().map(use -> use.refilledAt(now)).anyMatch(DueCallKeeper::isLow)) {
+        return ledger.quotasOf(account().id()).thenAccept(quotas -> {
+            if (quotas.stream().anyMatch(DueCallKeeper::isLow)) {
                 throw new LedgerException("less than a quarter of a quota of its account is left");
             }
         });

@@ -29,6 +29,7 @@ import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.ConfigCodec;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.engine.ReadBarriers;
@@ -316,6 +317,13 @@ final class LedgerNode implements Ledger {
     }
 
     /** Returns the components of the current node. The supervisor replaces them when it restarts the node. */
+    /** Returns the quotas that now apply to an account's ordinary calls. */
+    CompletableFuture<List<QuotaUse>> quotasOf(AccountId account) {
+        return supervisor.readLatest(parts -> parts.queries()
+                .read(() -> parts.quotas()
+                        .ofAccount(account, parts.chain().head(), parts.clock().now())));
+    }
+
     private NodeParts parts() {
         return supervisor.node();
     }

@@ -250,7 +250,7 @@ public final class NodeFactory {
     private void createMempool() {
         Supplier<Parameters> settings = () -> chain.head().epochInfo().config().parameters();
         permissioning = new NodePermissioning(genesis, chain, clock::now);
-        payers = new PayerResolver(() -> contracts.reading(chain.head()), genesis);
+        payers = new PayerResolver(() -> contracts.reading(chain.head()), settings, genesis);
         mempool = new Mempool(
                 config.limits(),
                 new AccountValidator(settings, payers.hasMembers()),

@@ -12,9 +12,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerAttachments;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.Projection;
-import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
-import org.tallystick.contract.members.QuotaState;
 import org.tallystick.crypto.SignatureCheck;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.block.BlockCommitter;
@@ -99,7 +97,7 @@ final class NodeMeters {
             List<Metrics.Series> services) {
         BlockState head = node.chain().head();
         ValidatorSet validators = head.epochInfo().config().validators();
-        List<QuotaUse> quotas = quotas(head);
+        List<QuotaUse> quotas = quotas(node, head);
         return new NodeMetrics(
                 health,
                 head.ref(),
@@ -119,7 +117,7 @@ final class NodeMeters {
                 size(node.store()),
                 quotas,
                 rejections.counts(),
-                withPendingActions(withExecutionFaults(services), head, quotas, ledger),
+                withPendingActions(withExecutionFaults(services), head, ledger),
                 ledger.service(Projection.class).map(Projection::peekLag),
                 ledger.service(LedgerAttachments.class).map(LedgerAttachments::usage));
     }
@@ -133,12 +131,12 @@ final class NodeMeters {
     }
 
     private static List<Metrics.Series> withPendingActions(
-            List<Metrics.Series> services, BlockState head, List<QuotaUse> quotas, Ledger ledger) {
+            List<Metrics.Series> services, BlockState head, Ledger ledger) {
         List<Metrics.Series> all = new ArrayList<>(services);
         try {
             all.addAll(PendingActionMetrics.decisions(head));
             if (ledger.service(LedgerAttachments.class).isPresent()) {
-                all.addAll(PendingActionMetrics.erasures(head, quotas));
+                all.addAll(PendingActionMetrics.erasures(head));
             }
         } catch (StorageException e) {
             return services; // the health check reports the cause
@@ -147,11 +145,9 @@ final class NodeMeters {
     }
 
     /** Returns the quotas refilled to the last block's timestamp, so that all nodes report the same values. */
-    private static List<QuotaUse> quotas(BlockState head) {
+    private static List<QuotaUse> quotas(NodeParts node, BlockState head) {
         try {
-            return QuotaState.all(head.of(MembersContract.ID)).stream()
-                    .map(use -> use.refilledAt(head.ref().timestamp()))
-                    .toList();
+            return node.quotas().ofOrganisations(head);
         } catch (StorageException e) {
             return List.of(); // the health check reports the cause
         }

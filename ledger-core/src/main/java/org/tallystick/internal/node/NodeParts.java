@@ -24,6 +24,7 @@ import org.tallystick.internal.peers.NodePermissioning;
 import org.tallystick.internal.peers.PeerNetwork;
 import org.tallystick.internal.query.CallbackDispatcher;
 import org.tallystick.internal.query.QueryService;
+import org.tallystick.internal.quota.QuotaResolver;
 import org.tallystick.internal.repair.BackupService;
 import org.tallystick.internal.repair.PruningTask;
 import org.tallystick.internal.repair.StoreRepairer;
@@ -71,6 +72,10 @@ record NodeParts(
     CompletableFuture<Optional<FinalBlock>> block(long height) {
         return repairer.readWithRepair(
                 height, () -> queries.read(() -> chain.reader().block(height)));
+    }
+
+    QuotaResolver quotas() {
+        return new QuotaResolver(coordinator.payers());
     }
 
     TenantMemory.Components memoryUsers() {

@@ -8,7 +8,8 @@ import org.tallystick.api.Metrics;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
-import org.tallystick.contract.members.QuotaRecords.QuotaUse;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.members.MembersState;
 import org.tallystick.internal.contract.ActionTracker;
 import org.tallystick.internal.execution.BlockState;
 
@@ -38,10 +39,12 @@ final class PendingActionMetrics {
                 Metrics.Series.of("tallystick_decisions_waiting", "Approved proposals that have not run yet", waiting));
     }
 
-    /** Reports pending orders and the last retention reduction per organisation with a class or quota, so that none masks another. */
-    static List<Metrics.Series> erasures(BlockState head, List<QuotaUse> quotas) {
+    /** Reports pending orders and the last retention reduction per member or organisation with a class, so that none masks another. */
+    static List<Metrics.Series> erasures(BlockState head) {
         SortedMap<String, Integer> counts = Register.TABLES.countPendingOrders(head.of(AttachmentsContract.ID));
-        quotas.forEach(use -> counts.putIfAbsent(use.organisation(), 0));
+        MembersState.directory(head.of(MembersContract.ID))
+                .organisations()
+                .forEach(member -> counts.putIfAbsent(member.name(), 0));
         List<Metrics.Series> series = new ArrayList<>();
         counts.forEach((organisation, count) -> series.add(Metrics.Series.of(
                 "tallystick_attachments_pending_orders",

@@ -27,7 +27,8 @@ public final class QuotaCharging implements ChargingPolicy {
 
     public QuotaCharging(PendingBlock block) {
         this.block = block;
-        this.resolver = new QuotaResolver(new PayerResolver(block.contracts()));
+        this.resolver = new QuotaResolver(
+                new PayerResolver(block.contracts(), block.config().parameters()));
     }
 
     @Override

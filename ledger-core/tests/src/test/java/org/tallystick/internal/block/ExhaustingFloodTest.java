@@ -105,7 +105,7 @@ class ExhaustingFloodTest {
             Mempool mempool = new Mempool(
                     MempoolLimits.DEFAULT,
                     new AccountValidator(genesis.parameters()),
-                    new PayerResolver(() -> contracts.executing(parent), genesis),
+                    new PayerResolver(() -> contracts.executing(parent), genesis::parameters, genesis),
                     LedgerPolicies::admission);
             for (int i = 0; i < FLOOD_CALLS; i++) {
                 Signer flooder = MockSigner.numbered(FIRST_FLOODER + i % flooders);

@@ -92,7 +92,8 @@ final class ChainReplay {
         natives.add(new ProbeContract());
         LoadedVersions noCode = new LoadedVersions(genesis, (name, version, code, approvers) -> false, code -> null);
         contracts = new ContractResolver(genesis, natives, noCode, new MockVerifier());
-        payers = new PayerResolver(() -> contracts.reading(head), genesis);
+        payers = new PayerResolver(
+                () -> contracts.reading(head), () -> head.epochInfo().config().parameters(), genesis);
 
         Map<HashedKey, Optional<Bytes>> rows = GenesisState.changes(genesis);
         StateReads state = key -> rows.getOrDefault(key, Optional.empty()).orElse(null);

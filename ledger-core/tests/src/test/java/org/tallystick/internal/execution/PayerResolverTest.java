@@ -60,7 +60,7 @@ class PayerResolverTest {
             key -> rows.getOrDefault(key, Optional.empty()).orElse(null);
     private final ContractSet contracts =
             ContractSet.of(List.of(new GovernanceContract(), new MembersContract()), new MockVerifier());
-    private final PayerResolver payers = new PayerResolver(() -> contracts, genesis);
+    private final PayerResolver payers = new PayerResolver(() -> contracts, genesis::parameters, genesis);
 
     private static PublicKey key(int number) {
         return MockSigner.numbered(number).publicKey();

@@ -52,7 +52,7 @@ class StateAccessCountsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"PLAIN, 7, 5", "ACCESS, 8, 5", "MEMBERS, 19, 7", "FEES, 13, 9"})
+    @CsvSource({"PLAIN, 7, 5", "ACCESS, 8, 5", "MEMBERS, 18, 7", "FEES, 13, 9"})
     void aTransfer(Ledger ledger, int reads, int writes) {
         start(ledger);
         send(new TokenContract.Issue("EUR", account(CLERK), FUNDS));
@@ -64,7 +64,7 @@ class StateAccessCountsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"PLAIN, 6, 4", "ACCESS, 7, 4", "MEMBERS, 17, 6", "FEES, 13, 9"})
+    @CsvSource({"PLAIN, 6, 4", "ACCESS, 7, 4", "MEMBERS, 16, 6", "FEES, 13, 9"})
     void aCallOfALoadedContract(Ledger ledger, int reads, int writes) {
         start(ledger);
         Bytes call = COUNTER.codec().encode(new Counter.Increment());

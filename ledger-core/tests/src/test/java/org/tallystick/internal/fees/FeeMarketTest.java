@@ -77,7 +77,7 @@ class FeeMarketTest {
         return new Mempool(
                 new MempoolLimits(slots, 1 << 24, 2_000, 1_000),
                 new AccountValidator(Parameters.DEFAULT),
-                new PayerResolver(() -> ContractSet.NONE, genesis),
+                new PayerResolver(() -> ContractSet.NONE, genesis::parameters, genesis),
                 LedgerPolicies::admission);
     }
 

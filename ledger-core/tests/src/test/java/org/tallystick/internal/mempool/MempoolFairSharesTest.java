@@ -93,6 +93,17 @@ class MempoolFairSharesTest {
     }
 
     @Test
+    void aSoleOrganisationHasTheWholeCapacity() {
+        shares.divideAmong(0);
+        long added = 0;
+        while (add(Payer.of("alone"), (int) added % 8, LARGE, false)) {
+            added++;
+        }
+
+        assertThat(added * LARGE).isGreaterThan(MempoolLimits.DEFAULT.maxBytes() * 9 / 10);
+    }
+
+    @Test
     void payersThatTakeAllBytesLeaveOthersTheirReserve() {
         fillAllButTheFirst(LARGE, 7 << 10, 0);
         assertTheFirstAreAdmitted();

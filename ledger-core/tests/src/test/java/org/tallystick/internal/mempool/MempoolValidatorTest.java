@@ -54,7 +54,7 @@ class MempoolValidatorTest {
     private final Map<HashedKey, Optional<Bytes>> rows = GenesisState.changes(genesis);
     private final StateReads state =
             key -> rows.getOrDefault(key, Optional.empty()).orElse(null);
-    private final Mempool pool = pool(new PayerResolver(() -> ContractSet.NONE, genesis));
+    private final Mempool pool = pool(new PayerResolver(() -> ContractSet.NONE, genesis::parameters, genesis));
 
     private static Mempool pool(PayerResolver payers) {
         return new Mempool(

@@ -42,6 +42,7 @@ import org.tallystick.testkit.node.SoloLedger;
 /** A closed network on one node, with the organisations assen and breda. Each has an officer and some clerks. */
 final class SharedLedger implements AutoCloseable {
     static final int GOVERNOR = 1;
+    static final String FOUNDER = "alone";
 
     /** The officers hold the roles gatekeeper, stopper and controller in their organisation. */
     static final int ASSEN_OFFICER = 100;
@@ -111,9 +112,17 @@ final class SharedLedger implements AutoCloseable {
     private final Barrier barrier = new Barrier();
 
     SharedLedger(MempoolLimits limits, RecordContract... further) {
+        this(Parameters.DEFAULT.protocol(), limits, further);
+        admit("assen", ASSEN_OFFICER);
+        admit("breda", BREDA_OFFICER);
+    }
+
+    /** Opens a ledger whose only organisation is that of its validator, {@link #FOUNDER}, which has no accounts yet. */
+    SharedLedger(int protocol, MempoolLimits limits, RecordContract... further) {
         Duration viewTimeout = Duration.ofSeconds(10); // the maximum, since it is also the deadline of a pause
         SoloLedger solo = new SoloLedger()
                 .parameters(Parameters.DEFAULT.toBuilder()
+                        .protocol(protocol)
                         .viewTimeout(viewTimeout, viewTimeout)
                         .build())
                 .contract(shelf)
@@ -128,11 +137,9 @@ final class SharedLedger implements AutoCloseable {
                 "chair", id(GOVERNOR), PrivateKey.fromSeed(new byte[32]).publicKey());
         ledger = SoloLedger.open(
                 solo.governance(new Governance(List.of(governor), 1, 1)).config(), Retention.ARCHIVE);
-        admit("assen", ASSEN_OFFICER);
-        admit("breda", BREDA_OFFICER);
     }
 
-    private void admit(String name, int officer) {
+    void admit(String name, int officer) {
         List<Call<?>> calls = new ArrayList<>(List.of(new MembersContract.AdmitOrganisation(name)));
         for (int account = officer; account <= officer + CLERKS; account++) {
             calls.add(new MembersContract.AdmitAccount(name, id(account)));
