@@ -105,6 +105,8 @@ module org.tallystick.core {
             org.tallystick.ballot,
             org.tallystick.cli,
             org.tallystick.node;
+    exports org.tallystick.internal.health to
+            org.tallystick.cli;
     exports org.tallystick.internal.http to
             org.tallystick.anchor,
             org.tallystick.application,

@@ -219,6 +219,8 @@ public interface Health {
         OTHER_VERSION,
         /** An approved release waits for validators to announce it. Details: {@code validators}, any {@code until}. */
         RELEASE_PENDING,
+        /** A proposal needs no majority of the governors. Details: {@code majority}, {@code recoveryThreshold}. */
+        MINORITY_THRESHOLD,
         /** A peer offers a recovery that the operator has not accepted. Details: {@code id}. */
         RECOVERY_PENDING,
         /** Two different blocks are proven final at one height. Details: {@code epoch}, {@code height}. */

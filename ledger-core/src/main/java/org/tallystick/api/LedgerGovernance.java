@@ -35,7 +35,7 @@ public interface LedgerGovernance {
 
     /**
      * Builds a proposal for the current epoch, valid for 30 days. A governor submits it with
-     * {@code GovernanceContract.Propose}.
+     * {@code GovernanceContract.Propose}. If it adds governors and names no thresholds, it raises them to at least a majority.
      *
      * @throws IllegalArgumentException when this node has no contract with one of the calls, or a call does not fit
      */

@@ -105,11 +105,6 @@ interface GovernanceGoal {
                     calls.add(new Change.AddGovernor(added));
                 }
             }
-            if (!calls.isEmpty()) {
-                int majority = (current.governors().size() + calls.size()) / 2 + 1;
-                calls.add(new Change.SetThresholds(
-                        Math.max(majority, current.threshold()), Math.max(majority, current.recoveryThreshold())));
-            }
             return calls;
         });
     }

@@ -121,7 +121,8 @@ class EditedContractTest {
             Change.AddGovernor change = new Change.AddGovernor(
                     MemberCard.read(other.resolve("card.json")).governor());
             ledger.account()
-                    .call(new GovernanceContract.Propose(ledger.governance().proposal(change)))
+                    .call(new GovernanceContract.Propose(
+                            ledger.governance().proposal(change, new Change.SetThresholds(1, 2))))
                     .join();
             await().atMost(Duration.ofMinutes(1)).until(() -> ledger.config().epoch() == 1);
             assertThat(ledger.config().governance().orElseThrow().threshold()).isEqualTo(1);

@@ -61,7 +61,10 @@ public sealed interface Change extends Call<Void> {
         }
     }
 
-    /** Adds a governor. The recovery threshold rises if needed to remain a majority; the approval threshold is unchanged. */
+    /**
+     * Adds a governor, and raises both thresholds to at least a majority, unless the proposal has a {@link SetThresholds}. Below
+     * protocol 3 the approval threshold is unchanged, so {@code LedgerGovernance.proposal} adds that call.
+     */
     @Label(in = "en", value = "Add the governor {governor.name}.")
     @Label(in = "nl", value = "Voeg de bestuurder {governor.name} toe.")
     record AddGovernor(Governor governor) implements Change, Call<Void> {

@@ -9,6 +9,7 @@ import org.tallystick.contract.governance.Change.AddValidator;
 import org.tallystick.contract.governance.Change.RemoveValidator;
 import org.tallystick.contract.governance.Change.ReplaceValidator;
 import org.tallystick.contract.governance.Change.SetParameters;
+import org.tallystick.internal.contract.ProtocolRule;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
@@ -38,7 +39,8 @@ public final class ConfigChanges {
         List<Long> powers = new ArrayList<>(config.validators().powers()); // a replacement inherits the voting power
         Parameters parameters = config.parameters();
         Governance governance = governance(config);
-        for (Change change : changes) {
+        boolean keepsMajority = ProtocolRule.MAJORITY_OF_GOVERNORS.appliesTo(parameters);
+        for (Change change : ThresholdCalls.inExecutionOrder(config, changes, decoded -> decoded)) {
             if (change instanceof AddValidator add) {
                 validators.add(add.validator());
                 powers.add(1L);
@@ -51,7 +53,7 @@ public final class ConfigChanges {
             } else if (change instanceof SetParameters set) {
                 parameters = set.parameters();
             } else {
-                governance = apply(governance, change);
+                governance = apply(governance, change, keepsMajority);
             }
         }
         if (validators.isEmpty() || validators.size() > Governance.MAX_VALIDATORS) {
@@ -86,7 +88,16 @@ public final class ConfigChanges {
                         "the configuration has no governors; make it with LedgerConfig.next"));
     }
 
-    private static Governance apply(Governance now, Change change) {
+    /** Returns the governors and thresholds that the changes would lead to from protocol 3. */
+    static Governance applyWithMajority(LedgerConfig config, List<Change> changes) {
+        Governance governance = governance(config);
+        for (Change change : changes) {
+            governance = apply(governance, change, /* keepsMajority= */ true);
+        }
+        return governance;
+    }
+
+    private static Governance apply(Governance now, Change change, boolean keepsMajority) {
         if (change instanceof Change.SetThresholds set) {
             return new Governance(now.governors(), set.threshold(), set.recoveryThreshold(), now.delayMs());
         } else if (change instanceof Change.SetDelay set) {
@@ -103,8 +114,12 @@ public final class ConfigChanges {
         }
         governors.sort(Comparator.comparing(Governor::account));
         int count = governors.size();
-        int recoveryThreshold = Math.max(count / 2 + 1, Math.min(now.recoveryThreshold(), count));
-        return new Governance(governors, Math.min(now.threshold(), count), recoveryThreshold, now.delayMs());
+        int majority = count / 2 + 1;
+        int threshold = keepsMajority && change instanceof Change.AddGovernor
+                ? Math.max(majority, now.threshold())
+                : Math.min(now.threshold(), count);
+        int recoveryThreshold = Math.max(majority, Math.min(now.recoveryThreshold(), count));
+        return new Governance(governors, threshold, recoveryThreshold, now.delayMs());
     }
 
     private static Governor governor(Governance governance, AccountId account) {

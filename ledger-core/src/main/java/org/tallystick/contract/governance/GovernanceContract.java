@@ -474,7 +474,7 @@ public final class GovernanceContract extends RecordContract {
         LedgerConfig active = GovernanceState.storedActiveConfig(context, context.height());
         ((SystemContext) context)
                 .callAll(
-                        open.proposal().calls(),
+                        ThresholdCalls.inExecutionOrder(active, open.proposal()),
                         Decision.onProposal(open.id(), open.proposer(), open.approvals(), context));
         drop(context, open.proposer());
         context.emit(new Executed(open.id()));

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
+import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.StateReader;
 import org.tallystick.internal.text.PosixTimeZone;
 import org.tallystick.model.Bytes;
@@ -103,6 +104,10 @@ public final class GovernanceState {
         } catch (MalformedException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
+    }
+
+    static EncodedCall encode(Change change) {
+        return EncodedCall.of(TABLES.codec(), change);
     }
 
     /** Returns the id of the proposal that an encoded call approves; empty for any other bytes. */

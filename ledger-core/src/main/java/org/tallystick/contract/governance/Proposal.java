@@ -17,7 +17,7 @@ import org.tallystick.model.MaxItems;
  * @param epoch the only epoch in which it is valid
  * @param atHeight the earliest block in which the calls may execute; 0 for any
  * @param validUntil the expiry, in block time
- * @param calls 1 to {@link #MAX_CALLS} calls in order, at most 32 KiB in total
+ * @param calls 1 to {@link #MAX_CALLS} calls {@linkplain ThresholdCalls#inExecutionOrder in order}, at most 32 KiB in total
  * @param reason a human-readable justification, at most {@link #MAX_REASON} bytes of UTF-8
  * @param evidence ids of supporting evidence, at most {@link #MAX_EVIDENCE}
  */
@@ -88,6 +88,10 @@ public record Proposal(
      * @throws IllegalArgumentException if a call to the governance contract is malformed or not allowed in a proposal
      */
     public List<Change> changes() {
+        return changesIn(calls);
+    }
+
+    static List<Change> changesIn(List<EncodedCall> calls) {
         List<Change> changes = new ArrayList<>();
         for (EncodedCall encoded : calls) {
             if (encoded.contract().equals(GovernanceContract.ID.name())) {

@@ -9,6 +9,7 @@ import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.governance.ThresholdCalls;
 import org.tallystick.internal.contract.Decision;
 import org.tallystick.internal.governance.PreviewDecisions;
 import org.tallystick.internal.state.HashedKey;
@@ -75,7 +76,7 @@ public record CallSimulator(ContractSet contracts, BlockState head, StateReads s
                 Instant.ofEpochMilli(time),
                 new ContractStateReader(contracts, GovernanceContract.ID, callState::get));
         return meter.run(() -> {
-            context.callAll(proposal.calls(), decision);
+            context.callAll(ThresholdCalls.inExecutionOrder(head.epochInfo().config(), proposal), decision);
             return callState.changes();
         });
     }

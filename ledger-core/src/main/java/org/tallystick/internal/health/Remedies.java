@@ -125,6 +125,11 @@ final class Remedies {
                     "The operator of {peer} compares `tallystick --version` with the others. The one whose"
                             + " version differs from that of the other validators installs theirs, and restarts the node."),
             own(Cause.RELEASE_PENDING, "Ask their operators to check their health status."),
+            own(
+                    Cause.MINORITY_THRESHOLD,
+                    "A governor runs `tallystick propose thresholds {majority} {recoveryThreshold}`"
+                            + " (in Java, proposes new Change.SetThresholds({majority}, {recoveryThreshold})),"
+                            + " and others approve it if needed."),
             own(Cause.RECOVERY_PENDING, "The operator of this node" + ACCEPT_RECOVERY),
             peer(Cause.RECOVERY_PENDING, "The operator of {peer}" + ACCEPT_RECOVERY),
             own(

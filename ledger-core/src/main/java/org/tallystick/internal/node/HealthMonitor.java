@@ -28,6 +28,7 @@ import org.tallystick.internal.engine.ConsensusDriver;
 import org.tallystick.internal.engine.ForkDetector;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.MissingVersion;
+import org.tallystick.internal.health.ApprovalThresholds;
 import org.tallystick.internal.health.Findings;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
@@ -577,6 +578,12 @@ final class HealthMonitor {
         releases.missingVersions().forEach(missing -> findings.add(missing.finding()));
         findings.addAll(releases.pendingReleases());
         findings.addAll(stakeFindings);
+        chain.head()
+                .epochInfo()
+                .config()
+                .governance()
+                .flatMap(ApprovalThresholds::finding)
+                .ifPresent(findings::add);
         recoveries
                 .pending(chain.head())
                 .ifPresent(recovery -> findings.add(Findings.notice("A quorum is active, but a peer has followed the "

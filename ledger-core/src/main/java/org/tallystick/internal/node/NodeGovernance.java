@@ -21,6 +21,7 @@ import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.governance.Readiness;
+import org.tallystick.contract.governance.ThresholdCalls;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.internal.execution.BlockState;
@@ -85,12 +86,12 @@ final class NodeGovernance implements LedgerGovernance {
 
     @Override
     public Proposal proposal(Call<?>... calls) {
+        LedgerConfig active = ledger.config();
+        List<EncodedCall> encoded = Stream.of(calls)
+                .map(call -> EncodedCall.of(ledger.state().codec(call.getClass()), call))
+                .toList();
         return Proposal.of(
-                ledger.config().epoch(),
-                ledger.now().plus(Duration.ofDays(30)),
-                Stream.of(calls)
-                        .map(call -> EncodedCall.of(ledger.state().codec(call.getClass()), call))
-                        .toList());
+                active.epoch(), ledger.now().plus(Duration.ofDays(30)), ThresholdCalls.withMajority(active, encoded));
     }
 
     @Override

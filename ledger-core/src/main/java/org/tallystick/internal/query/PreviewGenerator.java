@@ -27,6 +27,7 @@ import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.CallSimulator;
 import org.tallystick.internal.execution.ContractSet;
+import org.tallystick.internal.health.ApprovalThresholds;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.schema.LabelRenderer;
 import org.tallystick.internal.schema.Units;
@@ -70,6 +71,7 @@ final class PreviewGenerator {
             validators = Optional.of(proposal.changes())
                     .filter(all -> !all.isEmpty())
                     .map(all -> MembershipPreview.of(config, all));
+            validators.flatMap(next -> thresholdChange(config, next.config())).ifPresent(changes::add);
             CallSimulator simulator = new CallSimulator(contracts, view.head(), view::state, time.toEpochMilli());
             for (var change : simulator.changesOf(proposal).entrySet()) {
                 describe(change.getKey(), change.getValue(), changes);
@@ -87,6 +89,15 @@ final class PreviewGenerator {
                 .map(call -> describe(call, withValues))
                 .toList();
         return new Preview(proposal, time, reader, sentences, obstacle, changes, validators, releases(proposal));
+    }
+
+    /** The stored threshold alone does not show its weight, which also depends on the number of governors. */
+    private static Optional<ValueChange> thresholdChange(LedgerConfig active, LedgerConfig next) {
+        Optional<String> before = active.governance().map(ApprovalThresholds::describe);
+        Optional<String> after = next.governance().map(ApprovalThresholds::describe);
+        return before.equals(after)
+                ? Optional.empty()
+                : Optional.of(new ValueChange("governance.threshold", before, after));
     }
 
     /** Execution retains only the revert code of an undecodable call. This decodes it again to obtain the message. */

@@ -20,6 +20,7 @@ import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.governance.ThresholdCalls;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.internal.code.CodePackager;
@@ -53,7 +54,7 @@ import picocli.CommandLine.Parameters;
             "  add CARD                           a validator; admits a new organisation",
             "  replace VALIDATOR CARD             replace a validator, likewise",
             "  remove VALIDATOR                   a validator",
-            "  add-governor CARD                  a governor, with its recovery key",
+            "  add-governor CARD                  a governor; a majority then decides",
             "  replace-governor NAME CARD         a governor, or its recovery key",
             "  remove-governor NAME               a governor",
             "  thresholds DECIDE RECOVER          how many governors are needed",
@@ -282,7 +283,9 @@ final class ProposeCommand implements Remote {
 
     private Preview previewOrThrow(RunningNode node, List<EncodedCall> calls) {
         Ledger ledger = node.ledger();
-        Proposal proposal = Proposal.of(ledger.config().epoch(), ledger.now().plus(VALIDITY), calls)
+        LedgerConfig active = ledger.config();
+        Proposal proposal = Proposal.of(
+                        active.epoch(), ledger.now().plus(VALIDITY), ThresholdCalls.withMajority(active, calls))
                 .because(reason);
         Preview preview = ledger.governance().preview(proposal, Locale.ENGLISH).join();
         if (preview.obstacle().isPresent()) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.tallystick.api.BuildInfo;
@@ -14,6 +15,10 @@ import org.tallystick.api.Metrics;
 import org.tallystick.api.Projection;
 import org.tallystick.cli.TallystickCli.Remote;
 import org.tallystick.cli.TallystickCli.Reply;
+import org.tallystick.internal.health.ApprovalThresholds;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.model.SafeText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
@@ -101,6 +106,8 @@ final class StatusCommand implements Remote {
                 health.state().description(),
                 "Ledger:     " + ledger.chainId(),
                 "Last block: " + now.head().height() + " of " + now.head().timestamp() + ", epoch " + now.epoch()));
+        Optional<Governance> governance = ledger.config().governance();
+        governance.map(StatusCommand::governorsLine).ifPresent(lines::add);
         lines.addAll(printer.lines());
         lines.add("Contracts:  " + line(versions));
         lines.addAll(report.lines());
@@ -119,12 +126,23 @@ final class StatusCommand implements Remote {
                 .with("peers", now.peers())
                 .with("validators", validators)
                 .with("quorum", now.quorum())
+                .with("governors", governance.map(StatusCommand::namesOf).orElse(List.of()))
+                .with("threshold", governance.map(Governance::threshold).orElse(null))
                 .with("network", printer.validatorsAsJson())
                 .with("contracts", versions)
                 .with("active", report.activeAsJson())
                 .with("coming", report.pendingAsJson())
                 .with("needsConsent", report.withheld())
                 .with("build", TallystickCli.versionReply().json());
+    }
+
+    private static String governorsLine(Governance governance) {
+        return SafeText.line("Governors:  " + String.join(", ", namesOf(governance)) + "; a decision needs "
+                + ApprovalThresholds.describe(governance));
+    }
+
+    private static List<String> namesOf(Governance governance) {
+        return governance.governors().stream().map(Governor::name).sorted().toList();
     }
 
     private static String line(Map<String, Object> all) {

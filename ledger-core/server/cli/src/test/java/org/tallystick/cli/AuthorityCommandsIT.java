@@ -142,7 +142,7 @@ class AuthorityCommandsIT {
     @Test
     void aGovernorIsAddedOpposedAndRemoved() throws IOException {
         Files.writeString(directory.resolve("card.json"), JsonText.print(card()));
-        assertThat(decide("propose", "add-governor", "card.json"))
+        assertThat(decide("propose", "add-governor", "card.json", "+", "thresholds", "1", "2"))
                 .returns(1, Governance::threshold)
                 .returns(2, Governance::recoveryThreshold);
         AccountClient second = ledger.account(SECOND);

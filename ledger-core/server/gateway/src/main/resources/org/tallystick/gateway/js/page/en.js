@@ -325,6 +325,7 @@ export const EN = {
   'cause.HISTORY_GAP': 'History gap',
   'cause.CONSUMER_GAP': 'Missed events',
   'cause.KEY_UNAVAILABLE': 'Key unavailable',
+  'cause.MINORITY_THRESHOLD': 'Decisions need no majority',
   'cause.RELEASE_PENDING': 'Release pending',
   'cause.RECOVERY_PENDING': 'Recovery pending',
   'cause.UNREPRODUCED_BLOCK': 'Unreproduced block',
@@ -523,7 +524,7 @@ export const EN = {
 
   'governance.title': 'Governance',
   'governance.ungoverned': 'This ledger has no governors. Its rules are fixed by the genesis.',
-  'governance.threshold': 'Approvals needed for a decision: {threshold}.',
+  'governance.threshold': 'Approvals needed for a decision: {threshold} of {count}.',
   'governance.delay': 'An approved proposal waits {duration}.',
   'governance.noProposals': 'No open proposals',
   'governance.howToPropose': 'A governor fills in any call under {link} and proposes it there.',

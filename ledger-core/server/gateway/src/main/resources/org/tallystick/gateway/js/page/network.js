@@ -20,7 +20,7 @@ const LINK_STATES = ['up', 'unknown', 'down'];
 const MAX_LABELLED_DIGITS = 4;
 
 /** These findings name no peer, but are not about this node's validator either. */
-const LEDGER_CAUSES = ['NO_QUORUM', 'VALIDATORS_OFFLINE', 'CONSENSUS_DELAYED', 'RELEASE_PENDING'];
+const LEDGER_CAUSES = ['NO_QUORUM', 'VALIDATORS_OFFLINE', 'CONSENSUS_DELAYED', 'RELEASE_PENDING', 'MINORITY_THRESHOLD'];
 
 /** @returns {Network} as of the last status */
 export function currentNetwork() {

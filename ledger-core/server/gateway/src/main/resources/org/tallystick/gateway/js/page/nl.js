@@ -333,6 +333,7 @@ export const NL = {
   'cause.HISTORY_GAP': 'Blokken ontbreken',
   'cause.CONSUMER_GAP': 'Gebeurtenissen gemist',
   'cause.KEY_UNAVAILABLE': 'Sleutel onbereikbaar',
+  'cause.MINORITY_THRESHOLD': 'Besluiten zonder meerderheid',
   'cause.RELEASE_PENDING': 'Release wacht',
   'cause.RECOVERY_PENDING': 'Herstel wacht',
   'cause.UNREPRODUCED_BLOCK': 'Blok niet nagerekend',
@@ -530,7 +531,7 @@ export const NL = {
 
   'governance.title': 'Bestuur',
   'governance.ungoverned': 'Dit grootboek heeft geen bestuurders. De regels blijven zoals bij de oprichting.',
-  'governance.threshold': 'Goedkeuringen nodig voor een besluit: {threshold}.',
+  'governance.threshold': 'Goedkeuringen nodig voor een besluit: {threshold} van {count}.',
   'governance.delay': 'Een goedgekeurd voorstel wacht {duration}.',
   'governance.noProposals': 'Geen open voorstellen',
   'governance.howToPropose': 'Een bestuurder vult onder {link} een opdracht in en stelt die daar voor.',

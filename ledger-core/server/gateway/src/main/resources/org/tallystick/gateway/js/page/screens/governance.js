@@ -224,7 +224,7 @@ function governorsCard({ governors, threshold, delayMs }) {
   return card(
     t('common.governors'),
     lines(governors.map(({ account }) => accountLink(account))),
-    el('p.soft', phrase('governance.threshold', { threshold })),
+    el('p.soft', phrase('governance.threshold', { threshold, count: governors.length })),
     Number(delayMs) > 0 && el('p.soft', phrase('governance.delay', { duration: duration(delayMs) })),
     isGovernor() && el('p', link('release', t('release.title'))),
   );
