@@ -18,6 +18,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.Signer;
 import org.tallystick.crypto.SigningDomain;
 import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.schema.Binding;
 import org.tallystick.internal.schema.JsonValueReader;
 import org.tallystick.internal.schema.ValueCodec;
@@ -122,7 +123,7 @@ public final class ContractCodec {
             ofLibrary.add(StatementRejected.class);
         }
         List<RecordType> records = new ArrayList<>();
-        for (Class<?> type : sorted(Stream.concat(declared(contract.getClass()), ofLibrary.stream()))) {
+        for (Class<?> type : sorted(Stream.concat(declared(contract), ofLibrary.stream()))) {
             if (kind.isAssignableFrom(type)) {
                 RecordType record = recordOfAtMost(type, maxBytes);
                 records.add(record);
@@ -135,7 +136,7 @@ public final class ContractCodec {
 
     /** Detects a call or query that is declared but has no registered handler. */
     private void requireHandlers(RecordContract contract, Class<?> kind) {
-        for (Class<?> type : declared(contract.getClass()).toList()) {
+        for (Class<?> type : declared(contract).toList()) {
             if (kind.isAssignableFrom(type) && type.isRecord() && !resultCodecs.containsKey(type)) {
                 throw new IllegalArgumentException(
                         type.getSimpleName() + " has no handler in the contract's constructor");
@@ -143,12 +144,13 @@ public final class ContractCodec {
         }
     }
 
-    /** Returns the nested classes of a contract class, its superclasses, and their {@link RecordGroups}. */
-    static Stream<Class<?>> declared(Class<?> contract) {
-        return Stream.<Class<?>>iterate(contract, type -> type != RecordContract.class, Class::getSuperclass)
+    /** Returns the nested classes of a contract's class, its superclasses, and their {@link RecordGroups}. */
+    static Stream<Class<?>> declared(RecordContract contract) {
+        return Stream.<Class<?>>iterate(contract.getClass(), type -> type != RecordContract.class, Class::getSuperclass)
                 .flatMap(type -> Stream.concat(Stream.of(type), groupsOf(type).stream()))
                 .distinct()
-                .flatMap(type -> Stream.of(type.getDeclaredClasses()));
+                .flatMap(type -> Stream.of(type.getDeclaredClasses()))
+                .filter(type -> ReleaseRules.hasRecord(contract.id().name(), contract.version(), type));
     }
 
     /** A group in another package could be a library class, whose members differ between the versions that nodes run. */

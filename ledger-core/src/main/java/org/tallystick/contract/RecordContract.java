@@ -80,7 +80,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
         this.settings = settings;
         this.id = new ContractId(id);
         this.version = version;
-        ContractCodec.declared(getClass())
+        ContractCodec.declared(this)
                 .filter(type -> Event.class.isAssignableFrom(type) || Reason.class.isAssignableFrom(type))
                 .forEach(type -> classes.record(type)); // fail fast on an invalid record
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
@@ -33,6 +34,10 @@ public record Versions(List<ActiveVersion> active, List<Release> coming, List<Ac
         public static ActiveVersion of(ContractRef listed) {
             return new ActiveVersion(listed.id().name(), listed.version(), listed.codeHash(), 1);
         }
+
+        private ActiveVersion in(int protocol) {
+            return new ActiveVersion(name, Math.max(version, ReleaseRules.versionIn(protocol, name)), code, since);
+        }
     }
 
     /** Copies the lists. */
@@ -42,9 +47,13 @@ public record Versions(List<ActiveVersion> active, List<Release> coming, List<Ac
         replaced = List.copyOf(replaced);
     }
 
-    /** Returns the versions in a genesis. */
+    /** Returns the first versions of a ledger, in the order of its genesis. Its protocol determines those of built-in contracts. */
     public static Versions of(Genesis genesis) {
-        return new Versions(genesis.contracts().stream().map(ActiveVersion::of).toList(), List.of(), List.of());
+        int protocol = genesis.parameters().protocol();
+        List<ActiveVersion> listed = genesis.contracts().stream()
+                .map(contract -> ActiveVersion.of(contract).in(protocol))
+                .toList();
+        return new Versions(listed, List.of(), List.of());
     }
 
     /** Returns a contract's active version; 0 if the ledger has no such contract. */

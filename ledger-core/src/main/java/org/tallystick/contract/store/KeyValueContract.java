@@ -47,7 +47,7 @@ public final class KeyValueContract extends RecordContract {
     /** The contract id. */
     public static final ContractId ID = new ContractId("kv");
 
-    /** The contract version. */
+    /** The version to list in a genesis. The ledger runs the version that its protocol has. */
     public static final int VERSION = 1;
 
     /** The maximum size of a key, in bytes of UTF-8. */
@@ -360,9 +360,15 @@ public final class KeyValueContract extends RecordContract {
             new WriteAccessRules(unorderedTable("stores", Name.class, WriteAccess.class));
     private final BatchOrder batchOrder = new BatchOrder(unorderedTable("batches", Writer.class, Hash.class));
 
-    /** Creates the contract. Instances are stateless. */
+    /** Creates the first version. Instances are stateless. */
     public KeyValueContract() {
-        super(ID.name(), VERSION);
+        this(VERSION);
+    }
+
+    /** Creates a version: 1, or 2 for protocol 3. */
+    @Experimental
+    public KeyValueContract(int version) {
+        super(ID.name(), version);
         labels("en", StoreLabels.ENGLISH + StoreLabels.KEY_VALUE_ENGLISH);
         labels("nl", StoreLabels.DUTCH + StoreLabels.KEY_VALUE_DUTCH);
         call(Put.class, this::put);

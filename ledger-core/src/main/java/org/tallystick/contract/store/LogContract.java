@@ -47,7 +47,7 @@ public final class LogContract extends RecordContract {
     /** The contract id. */
     public static final ContractId ID = new ContractId("log");
 
-    /** The contract version. */
+    /** The version to list in a genesis. The ledger runs the version that its protocol has. */
     public static final int VERSION = 1;
 
     /** The maximum number of entries in an {@link AppendAll}, and so in a segment. */
@@ -330,9 +330,15 @@ public final class LogContract extends RecordContract {
     private final WriteAccessRules access = new WriteAccessRules(unorderedTable("logs", Name.class, WriteAccess.class));
     private final BatchOrder batchOrder = new BatchOrder(unorderedTable("batches", Writer.class, Hash.class));
 
-    /** Creates the contract. Instances are stateless. */
+    /** Creates the first version. Instances are stateless. */
     public LogContract() {
-        super(ID.name(), VERSION);
+        this(VERSION);
+    }
+
+    /** Creates a version: 1, or 2 for protocol 3. */
+    @Experimental
+    public LogContract(int version) {
+        super(ID.name(), version);
         labels("en", StoreLabels.ENGLISH + StoreLabels.LOG_ENGLISH);
         labels("nl", StoreLabels.DUTCH + StoreLabels.LOG_DUTCH);
         call(Append.class, this::append);

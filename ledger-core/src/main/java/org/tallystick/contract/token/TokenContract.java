@@ -39,7 +39,7 @@ public final class TokenContract extends RecordContract {
     /** The contract id. */
     public static final ContractId ID = new ContractId("token");
 
-    /** The contract version. */
+    /** The version to list in a genesis. The ledger runs the version that its protocol has. */
     public static final int VERSION = 1;
 
     /** The maximum number of decimals. It leaves room for a supply of nine billion whole tokens. */
@@ -408,9 +408,15 @@ public final class TokenContract extends RecordContract {
             table("allowances", AllowanceKey.class, StoredAllowance.class);
     private final StateMap<AccountId, Long> generations = unorderedTable("generations", AccountId.class, Long.class);
 
-    /** Creates the contract. Instances are stateless. */
+    /** Creates the first version. Instances are stateless. */
     public TokenContract() {
-        super(ID.name(), VERSION);
+        this(VERSION);
+    }
+
+    /** Creates a version: 1, or 2 for protocol 3. */
+    @Experimental
+    public TokenContract(int version) {
+        super(ID.name(), version);
         labels("en", TokenLabels.ENGLISH);
         labels("nl", TokenLabels.DUTCH);
         call(CreateAsset.class, this::createAsset);

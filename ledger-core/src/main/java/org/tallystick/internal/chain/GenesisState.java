@@ -32,9 +32,11 @@ import org.tallystick.model.SignatureScheme;
 public final class GenesisState {
     private GenesisState() {}
 
-    /** Returns a genesis contract's schema; empty if the contract is not record-based. */
-    public static Bytes schema(ContractRef listed) {
-        return listed.schema().size() > 0 ? listed.schema() : BuiltInContracts.schema(listed.id());
+    /** Returns the schema of a genesis contract's first version; empty if the contract is not record-based. */
+    private static Bytes schema(ContractRef listed, int version) {
+        return listed.schema().size() > 0 && listed.version() == version
+                ? listed.schema()
+                : BuiltInContracts.schema(listed.id().name(), version);
     }
 
     /** Returns the initial state. Throws if the genesis violates a rule of {@link GenesisAccounts}. */
@@ -45,8 +47,10 @@ public final class GenesisState {
                 .forEach(account -> changes.put(
                         HashedKey.of(StateKey.account(account.id())),
                         Optional.of(AccountCodec.encode(account.record()))));
-        for (ContractRef listed : genesis.contracts()) {
-            changes.putAll(SchemaHistory.add(key -> null, Versions.ActiveVersion.of(listed), schema(listed)));
+        List<Versions.ActiveVersion> versions = Versions.of(genesis).active();
+        for (int i = 0; i < versions.size(); i++) {
+            Bytes schema = schema(genesis.contracts().get(i), versions.get(i).version());
+            changes.putAll(SchemaHistory.add(key -> null, versions.get(i), schema));
         }
         changes.putAll(BuiltInContracts.genesisState(genesis));
         return changes;

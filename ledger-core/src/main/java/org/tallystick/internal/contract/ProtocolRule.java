@@ -4,7 +4,8 @@ import org.tallystick.model.Parameters;
 
 /**
  * The rules in which the protocol versions differ. Stored blocks must replay, so a rule never applies below its version, and
- * the code that it replaces stays.
+ * the code that it replaces stays. A rule that needs new calls or tables is a {@linkplain ReleaseRules#versionIn version} of a
+ * built-in contract instead.
  */
 public enum ProtocolRule {
     /** Each signature of a transaction after the first costs resource units. */
@@ -15,9 +16,6 @@ public enum ProtocolRule {
 
     /** The members contract records the organisations that an account has left. */
     FORMER_ORGANISATIONS(3),
-
-    /** A write to another organisation's log or store needs the writer's acceptance of its owner. */
-    ACCEPTED_OWNERS(3),
 
     /** Replacing an allowance needs the expected one. */
     EXPECTED_ALLOWANCES(3),

@@ -32,6 +32,7 @@ import org.tallystick.internal.state.HashedKey;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.Parameters;
 import org.tallystick.model.Transaction;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.consensus.EvidenceVerifier;
@@ -87,11 +88,13 @@ public final class BuiltInContracts {
 
     private static final SystemContract<KeyValueContract> KEY_VALUE = SystemContract.named(
                     "kv", KeyValueContract.class, KeyValueContract::new)
+            .laterVersions(KeyValueContract::new)
             .callable()
             .build();
 
     private static final SystemContract<LogContract> LOG = SystemContract.named(
                     "log", LogContract.class, LogContract::new)
+            .laterVersions(LogContract::new)
             .callable()
             .build();
 
@@ -117,6 +120,7 @@ public final class BuiltInContracts {
 
     private static final SystemContract<TokenContract> TOKEN = SystemContract.named(
                     "token", TokenContract.class, TokenContract::new)
+            .laterVersions(TokenContract::new)
             .genesisState(InitialStates::token)
             .callable()
             .build();
@@ -146,7 +150,7 @@ public final class BuiltInContracts {
     private static final Map<Class<?>, SystemContract<?>> BY_TYPE =
             ALL.stream().collect(Collectors.toUnmodifiableMap(SystemContract::type, contract -> contract));
 
-    private static final Map<ContractId, Bytes> SCHEMAS =
+    private static final Map<RecordContract, Bytes> SCHEMAS =
             new ConcurrentHashMap<>(); // only for contracts that a ledger has listed
 
     private BuiltInContracts() {}
@@ -239,11 +243,12 @@ public final class BuiltInContracts {
     }
 
     /**
-     * Returns a built-in contract's schema as stored in the state; empty for other contracts. It has no labels, because a later
-     * library version may reword them and the state must not change.
+     * Returns a built-in contract's schema as stored in the state; empty for other contracts. It has no labels.
      */
-    public static Bytes schema(ContractId id) {
-        return ReleaseRules.isBuiltIn(id.name()) ? SCHEMAS.computeIfAbsent(id, BuiltInContracts::print) : Bytes.EMPTY;
+    public static Bytes schema(String name, int version) {
+        return named(name, version)
+                .map(contract -> SCHEMAS.computeIfAbsent(contract, BuiltInContracts::print))
+                .orElse(Bytes.EMPTY);
     }
 
     /** Returns the names of all built-in contracts. */
@@ -251,19 +256,28 @@ public final class BuiltInContracts {
         return ALL.stream().map(contract -> contract.id().name()).toList();
     }
 
-    /** Returns the named contract, for its schema only: it is not bound to an engine. */
+    /** Returns the latest version of the named contract, for its schema only: it is not bound to an engine. */
     public static Optional<RecordContract> named(String name) {
-        return LISTABLE.stream()
-                .filter(contract -> contract.id().name().equals(name))
-                .findFirst()
-                .map(SystemContract::shared);
+        return named(name, ReleaseRules.versionIn(Parameters.MAX_PROTOCOL, name));
     }
 
-    private static Bytes print(ContractId id) {
-        return named(id.name())
-                .map(contract ->
-                        Bytes.utf8(contract.codec().schema().withoutLabels().toJson()))
-                .orElse(Bytes.EMPTY);
+    /** Like {@link #named(String)}, for one version. */
+    public static Optional<RecordContract> named(String name, int version) {
+        return Optional.ofNullable(BY_NAME.get(name))
+                .filter(LISTABLE::contains)
+                .flatMap(known -> known.version(version));
+    }
+
+    /** Returns the version of a built-in contract that a protocol has. Returns any other contract unchanged. */
+    public static Contract<?> in(int protocol, Contract<?> contract) {
+        int version = ReleaseRules.versionIn(protocol, contract.id().name());
+        return has(contract) && version != contract.version()
+                ? named(contract.id().name(), version).orElseThrow()
+                : contract;
+    }
+
+    private static Bytes print(RecordContract contract) {
+        return Bytes.utf8(contract.codec().schema().withoutLabels().toJson());
     }
 
     /** Returns a {@code staking} contract that accepts the given engine's evidence. */

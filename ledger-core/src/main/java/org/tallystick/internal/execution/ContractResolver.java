@@ -92,7 +92,10 @@ public final class ContractResolver implements AutoCloseable {
     private Attempt obtain(String name, int version, Optional<Hash> code, StateReads state) {
         return code.isPresent()
                 ? loaded.obtain(name, version, code.get(), state)
-                : find(natives, name, version).map(Attempt::of).orElse(Attempt.NO_CONSENT);
+                : find(natives, name, version)
+                        .or(() -> find(natives, name, 1).flatMap(first -> BuiltInContracts.named(name, version)))
+                        .map(Attempt::of)
+                        .orElse(Attempt.NO_CONSENT);
     }
 
     /** Looks up code by hash in the genesis or a state, without executing it. */

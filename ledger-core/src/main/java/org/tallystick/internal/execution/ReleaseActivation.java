@@ -15,6 +15,7 @@ import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.registry.Versions;
+import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.SchemaHistory;
 import org.tallystick.internal.state.StateKey;
@@ -55,23 +56,41 @@ final class ReleaseActivation {
                     && remainsActive(config, block)) {
                 if (release.isProtocol()) {
                     schedule(block, config, release.version(), next);
+                    write(RegistryContract.ID, RegistryState.activate(registry, release, since), block);
+                    upgradeBuiltIns(release.version(), since, block);
                 } else {
-                    var version = new Versions.ActiveVersion(release.name(), release.version(), release.code(), since);
-                    SchemaHistory.add(block, version, schemaOf(release, registry))
-                            .forEach(block::change);
-                    // The account follows from the name, so a gatekeeper can have admitted it in advance.
-                    AccountId account = new ContractId(release.name()).account();
-                    write(MembersContract.ID, MembersState.detach(block.of(MembersContract.ID), account), block);
+                    activate(release, since, block);
+                    upgradeBuiltIns(config.parameters().protocol(), since, block);
                 }
-                write(RegistryContract.ID, RegistryState.activate(registry, release, since), block);
             }
         }
+    }
+
+    /** Brings the built-in contracts to the versions that a protocol has. */
+    private static void upgradeBuiltIns(int protocol, long since, StateOverlay block) {
+        for (Versions.ActiveVersion active :
+                RegistryState.versions(block.of(RegistryContract.ID)).active()) {
+            int version = ReleaseRules.versionIn(protocol, active.name());
+            if (active.version() < version) {
+                activate(new Release(active.name(), version, Optional.empty(), 0), since, block);
+            }
+        }
+    }
+
+    private static void activate(Release release, long since, StateOverlay block) {
+        StateReader registry = block.of(RegistryContract.ID);
+        var version = new Versions.ActiveVersion(release.name(), release.version(), release.code(), since);
+        SchemaHistory.add(block, version, schemaOf(release, registry)).forEach(block::change);
+        // The account follows from the name, so a gatekeeper can have admitted it in advance.
+        AccountId account = new ContractId(release.name()).account();
+        write(MembersContract.ID, MembersState.detach(block.of(MembersContract.ID), account), block);
+        write(RegistryContract.ID, RegistryState.activate(registry, release, since), block);
     }
 
     private static Bytes schemaOf(Release release, StateReader registry) {
         return release.code()
                 .map(hash -> RegistryState.code(registry, hash).orElseThrow().schema())
-                .orElseGet(() -> BuiltInContracts.schema(new ContractId(release.name())));
+                .orElseGet(() -> BuiltInContracts.schema(release.name(), release.version()));
     }
 
     private static void write(ContractId contract, Map<Bytes, Optional<Bytes>> changes, StateOverlay block) {

@@ -4,14 +4,18 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.tallystick.contract.RecordContract;
+import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.Parameters;
 import org.tallystick.spi.consensus.ConsensusEngine;
 
 /**
@@ -49,17 +53,20 @@ final class SystemContract<C extends RecordContract> {
     private final ContractId id;
     private final Class<C> type;
     private final Supplier<C> factory;
+    private final IntFunction<C> versionFactory;
     private final EngineFactory engineFactory;
     private final GenesisRows genesisRows;
     private final Set<Privilege> privileges;
     private final SystemCallRules rules;
     private final boolean isCallable;
     private final AtomicReference<C> shared = new AtomicReference<>();
+    private final Map<Integer, C> laterVersions = new ConcurrentHashMap<>();
 
     private SystemContract(Builder<C> builder) {
         this.id = new ContractId(builder.name);
         this.type = builder.type;
         this.factory = builder.factory;
+        this.versionFactory = builder.versionFactory;
         this.engineFactory = builder.engineFactory;
         this.genesisRows = builder.genesisRows;
         this.privileges = Set.copyOf(builder.privileges);
@@ -85,6 +92,22 @@ final class SystemContract<C extends RecordContract> {
             shared.compareAndSet(null, factory.get());
         }
         return shared.get();
+    }
+
+    /** Returns the shared instance of a version; empty if no supported protocol has it. Lock-free, like {@link #shared()}. */
+    Optional<C> version(int number) {
+        if (number == 1) {
+            return Optional.of(shared());
+        } else if (number < 1 || number > latestVersion()) {
+            return Optional.empty();
+        } else if (!laterVersions.containsKey(number)) {
+            laterVersions.putIfAbsent(number, versionFactory.apply(number));
+        }
+        return Optional.of(laterVersions.get(number));
+    }
+
+    int latestVersion() {
+        return ReleaseRules.versionIn(Parameters.MAX_PROTOCOL, id.name());
     }
 
     RecordContract forEngine(Genesis genesis, ConsensusEngine engine) {
@@ -119,6 +142,7 @@ final class SystemContract<C extends RecordContract> {
         private final Class<C> type;
         private final Supplier<C> factory;
         private final Set<Privilege> privileges = EnumSet.noneOf(Privilege.class);
+        private IntFunction<C> versionFactory;
         private EngineFactory engineFactory = (genesis, engine) -> Optional.empty();
         private GenesisRows genesisRows = genesis -> Map.of();
         private SystemCallRules rules = SystemCallRules.ORDINARY;
@@ -128,6 +152,12 @@ final class SystemContract<C extends RecordContract> {
             this.name = name;
             this.type = type;
             this.factory = factory;
+        }
+
+        /** Required if {@link ReleaseRules#versionIn} has a version after the first. */
+        Builder<C> laterVersions(IntFunction<C> value) {
+            versionFactory = value;
+            return this;
         }
 
         Builder<C> forEngine(EngineFactory value) {

@@ -16,6 +16,7 @@ import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.Parameters;
 
 /**
  * The application's own contract classes, which encode and decode for its typed client. A copy may be older or newer than the
@@ -39,6 +40,7 @@ final class ClientCodecs {
                         + copy.getClass().getName() + " a different contract name");
             }
         }
+        all.replaceAll(contract -> BuiltInContracts.in(Parameters.MAX_PROTOCOL, contract));
         all.sort(Comparator.comparingInt(Contract::version));
         try {
             ContractSet.byRecord(all).forEach((type, contract) -> byRecord.put(type, contract.codec()));

@@ -90,10 +90,9 @@ final class LedgerSchemas {
         if (fromGenesis.isPresent()) {
             return fromGenesis.map(SchemaHistory::parse);
         }
-        RecordContract known = BuiltInContracts.named(version.name()).orElse(null);
-        if (known != null
-                && known.version() == version.version()
-                && version.code().isEmpty()) {
+        RecordContract known =
+                BuiltInContracts.named(version.name(), version.version()).orElse(null);
+        if (known != null && version.code().isEmpty()) {
             return Optional.of(known.codec().schema()); // the copy in the state has no labels
         }
         return first.active().contains(version) ? Optional.empty() : released(version, chain);

@@ -10,9 +10,10 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contract.RecordContract;
+import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.model.Bytes;
-import org.tallystick.model.ContractId;
+import org.tallystick.model.Parameters;
 
 /**
  * The library bills some encoding and decoding to the running contract. Work that happens once in a JVM must never be billed:
@@ -49,7 +50,7 @@ class LibraryInitialisationTest {
             }
             for (String name : BuiltInContracts.names()) {
                 check(name, () -> BuiltInContracts.named(name).map(RecordContract::codec));
-                check(name, () -> BuiltInContracts.schema(new ContractId(name)));
+                check(name, () -> BuiltInContracts.schema(name, ReleaseRules.versionIn(Parameters.MAX_PROTOCOL, name)));
             }
             initialise(Billed.class.getName());
             return billed;

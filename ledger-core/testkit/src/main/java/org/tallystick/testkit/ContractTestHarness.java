@@ -124,6 +124,7 @@ public final class ContractTestHarness {
     ContractTestHarness(Optional<Genesis> given, HarnessContracts contracts) {
         Genesis genesis = given.orElse(HarnessMembers.DEFAULT_GENESIS);
         Hash chainId = given.map(own -> GenesisState.header(own).chainId()).orElse(CHAIN);
+        contracts.useProtocol(genesis.parameters().protocol());
         this.contracts = contracts;
         this.chain = new HarnessChain(chainId, genesis.config(), contracts, given.isEmpty());
         this.members = new HarnessMembers(this, chain, contracts, genesis);

@@ -88,6 +88,7 @@ final class HarnessContracts {
     private final Map<ContractId, List<Version>> replaced = new HashMap<>(); // oldest first
     private final Map<ContractId, Contract<?>> clients = new HashMap<>();
     private final Map<Class<?>, ContractCodec> codecsByRecord = new HashMap<>();
+    private int protocol = 1;
     private ContractSet running; // null after a change, as is the next field
     private ContractSet twins;
 
@@ -162,10 +163,22 @@ final class HarnessContracts {
 
     /** Adds the built-in contract with an id, if it exists and the harness lacks it. */
     void addBuiltIn(ContractId id) {
-        builtIn(id).filter(contract -> !has(id)).ifPresent(contract -> {
-            put(Version.direct(contract));
-            addClient(contract);
-        });
+        builtIn(id).filter(contract -> !has(id)).ifPresent(this::putBuiltIn);
+    }
+
+    /** Runs the versions of the built-in contracts that a protocol has, also of those that are added later. */
+    void useProtocol(int version) {
+        protocol = version;
+        List.copyOf(active.values()).stream()
+                .map(Version::running)
+                .filter(BuiltInContracts::has)
+                .forEach(this::putBuiltIn);
+    }
+
+    private void putBuiltIn(Contract<?> contract) {
+        Contract<?> current = BuiltInContracts.in(protocol, contract);
+        put(Version.direct(current));
+        addClient(current);
     }
 
     /**

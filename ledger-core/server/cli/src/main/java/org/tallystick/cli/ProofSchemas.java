@@ -11,7 +11,6 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.batch.BatchContract;
-import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -31,10 +30,11 @@ final class ProofSchemas {
     private final Map<String, SchemaDecoder> decoders = new HashMap<>();
 
     ProofSchemas(Genesis genesis) {
-        BuiltInContracts.with(new GovernanceContract())
+        genesis.contracts().forEach(listed -> parse(listed.schema()).ifPresent(this::add));
+        BuiltInContracts.names().stream()
+                .flatMap(name -> BuiltInContracts.named(name).stream())
                 .forEach(contract -> add(contract.codec().schema()));
         add(new BatchContract().codec().schema());
-        genesis.contracts().forEach(listed -> parse(listed.schema()).ifPresent(this::add));
     }
 
     /** Returns the path of the schema proof that accompanies a proof. */

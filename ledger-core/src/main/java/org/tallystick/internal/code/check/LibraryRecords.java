@@ -15,6 +15,7 @@ import org.tallystick.internal.code.check.AllowList.Condition;
 import org.tallystick.internal.code.check.AllowList.Listed;
 import org.tallystick.internal.code.check.AllowList.Member;
 import org.tallystick.internal.code.check.AllowList.Trait;
+import org.tallystick.internal.contract.SinceProtocol;
 
 /**
  * The rule-based part of the allow list: the library's data types, which contracts use to call and query built-in contracts, and
@@ -43,6 +44,14 @@ final class LibraryRecords {
     /** Returns the allow-list entry for a type, by its internal name. */
     static Optional<Listed> find(String name) {
         return load(name).filter(type -> Modifier.isPublic(type.getModifiers())).flatMap(LibraryRecords::describe);
+    }
+
+    /** Returns the first protocol version in which contracts may use a class, by its internal name. */
+    static int firstProtocol(String name) {
+        return load(name)
+                .map(type -> type.getDeclaredAnnotation(SinceProtocol.class))
+                .map(SinceProtocol::value)
+                .orElse(1);
     }
 
     private static Optional<Class<?>> load(String name) {

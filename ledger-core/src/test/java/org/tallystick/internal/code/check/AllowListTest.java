@@ -35,7 +35,6 @@ import org.tallystick.internal.code.check.MemberResolver.Target;
 import org.tallystick.internal.limiter.LibraryClasses;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
-import org.tallystick.model.Parameters;
 
 /** The allow list agrees with the JDK that runs the tests, and with the library. */
 class AllowListTest {
@@ -209,12 +208,14 @@ class AllowListTest {
      * final: a change of the list needs a new protocol, and a new line. That includes the charges, which are billed, and the
      * library's records, to which deployed code links even if they are experimental.
      */
-    @Test
-    void theListChangesOnlyWithTheProtocol() throws IOException {
-        Map<Integer, String> digestsByProtocol = Map.of(2, "f5882ff91c67", 3, "f5882ff91c67");
+    @ParameterizedTest
+    @CsvSource({"2, f5882ff91c67", "3, f5882ff91c67"})
+    void theListChangesOnlyWithTheProtocol(int protocol, String digest) throws IOException {
         Map<String, Listed> records = new HashMap<>();
         for (String name : LibraryClasses.internalNames()) {
-            LibraryRecords.find(name).ifPresent(listed -> records.put(name, listed));
+            LibraryRecords.find(name)
+                    .filter(listed -> LibraryRecords.firstProtocol(name) <= protocol)
+                    .ifPresent(listed -> records.put(name, listed));
         }
         assertThat(records).containsKey("org/tallystick/contract/token/TokenContract$Burn");
         Set<String> lines = new TreeSet<>();
@@ -235,7 +236,7 @@ class AllowListTest {
 
         assertThat(Sha256.hash(Bytes.utf8(lines.toString())).toHex().substring(0, 12))
                 .as("the digest of the allow list; see 'Add a member to the list' in contract-code.md")
-                .isEqualTo(digestsByProtocol.get(Parameters.MAX_PROTOCOL));
+                .isEqualTo(digest);
     }
 
     private static Class<?> load(String name) throws ClassNotFoundException {
