@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.benchmarks.Checkout;
+import org.tallystick.benchmarks.Json;
 import org.tallystick.benchmarks.fixture.Commits;
 import org.tallystick.benchmarks.load.driver.LoadDriver;
 import org.tallystick.benchmarks.testnet.StandaloneNodes;
@@ -53,21 +54,25 @@ record CommitBuild(String name, String classPath, Path cli) {
                             "package"));
             Files.createDirectories(marker);
         }
-        // Only the driver comes from this checkout.
-        URI driver = URI.create(LoadDriver.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .toString());
-        String classPath = Stream.of(
-                        tree.resolve("benchmarks/target/lib/*"),
-                        tree.resolve(EMBEDDED + "/target/*"),
-                        tree.resolve("ledger-core/server/cli/target/cli.jar"),
-                        Path.of(driver))
+        return of(
+                id.substring(0, NAME_LENGTH),
+                List.of(tree.resolve("benchmarks/target/lib/*"), tree.resolve(EMBEDDED + "/target/*")),
+                tree.resolve("ledger-core/server/cli/tallystick"));
+    }
+
+    /** Puts this checkout's driver before the libraries of a commit, whose own benchmark classes may differ or be absent. */
+    static CommitBuild of(String name, List<Path> libraries, Path cli) {
+        // The driver spans two modules: this one and the lab.
+        Stream<Path> driver = Stream.of(LoadDriver.class, Json.class).map(CommitBuild::locationOf);
+        String classPath = Stream.concat(driver, libraries.stream())
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
-        return new CommitBuild(
-                id.substring(0, NAME_LENGTH), classPath, tree.resolve("ledger-core/server/cli/tallystick"));
+        return new CommitBuild(name, classPath, cli);
+    }
+
+    private static Path locationOf(Class<?> type) {
+        return Path.of(URI.create(
+                type.getProtectionDomain().getCodeSource().getLocation().toString()));
     }
 
     boolean isCheckout() {

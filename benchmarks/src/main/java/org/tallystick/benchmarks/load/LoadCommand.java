@@ -34,7 +34,7 @@ import tools.jackson.databind.JsonNode;
         },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  bench.sh load --against a1e4e8e0e --json load.json",
+            "  bench.sh load --against ff8fb3d0e --json load.json",
             "  bench.sh load --scenarios log --jvm-flag=-XX:StartFlightRecording=filename=log.jfr"
         })
 public final class LoadCommand implements Callable<Integer> {

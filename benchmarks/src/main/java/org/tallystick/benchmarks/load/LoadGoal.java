@@ -4,13 +4,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** A result of a {@link LoadScenario} and its target. The lower-case name is its JSON field. */
+/**
+ * A result of a {@link LoadScenario} and its target. The lower-case name is its JSON field. The target of a ratio between commits
+ * bounds a regression.
+ */
 enum LoadGoal {
-    LOG_RATIO(LoadScenario.LOG, Bound.AT_LEAST, 4),
-    LOG_CLUSTER_RATIO(LoadScenario.LOG_CLUSTER, Bound.AT_LEAST, 5),
-    KV_RATIO(LoadScenario.KV, Bound.AT_LEAST, 2),
-    CONTRACT_RATIO(LoadScenario.CONTRACT, Bound.AT_LEAST, 1.3),
-    REMOTE_RATIO(LoadScenario.REMOTE, Bound.AT_LEAST, 1.5),
+    LOG_RATIO(LoadScenario.LOG, Bound.AT_LEAST, 0.85),
+    LOG_CLUSTER_RATIO(LoadScenario.LOG_CLUSTER, Bound.AT_LEAST, 0.85),
+    KV_RATIO(LoadScenario.KV, Bound.AT_LEAST, 0.85),
+    CONTRACT_RATIO(LoadScenario.CONTRACT, Bound.AT_LEAST, 0.85),
+    REMOTE_RATIO(LoadScenario.REMOTE, Bound.AT_LEAST, 0.85),
     LONE_P50_RATIO(LoadScenario.LONE, Bound.AT_MOST, 1.1),
     TAIL(LoadScenario.LOG_CLUSTER, Bound.AT_MOST, 4),
     BYTES_PER_ENTRY(LoadScenario.DISK, Bound.AT_MOST, 650),

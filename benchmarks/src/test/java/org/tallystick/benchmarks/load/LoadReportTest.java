@@ -13,7 +13,7 @@ import org.tallystick.benchmarks.Json;
 import tools.jackson.databind.JsonNode;
 
 class LoadReportTest {
-    private static final String OTHER = "a1e4e8e0e";
+    private static final String OTHER = "ff8fb3d0e";
 
     private static LoadRun run(LoadScenario scenario, String commit, double p50, int reordered, double... rates) {
         List<JsonNode> rounds = DoubleStream.of(rates)
@@ -68,9 +68,9 @@ class LoadReportTest {
     @Test
     void aMissedTargetFails() {
         LoadReport report =
-                new LoadReport(List.of(run(LoadScenario.LOG, OTHER, 10, 0, 100), ofCheckout(LoadScenario.LOG, 399)));
+                new LoadReport(List.of(run(LoadScenario.LOG, OTHER, 10, 0, 100), ofCheckout(LoadScenario.LOG, 84)));
         assertThat(report.hasPassed()).isFalse();
-        assertThat(report.lines()).anyMatch(line -> line.matches("log_ratio +3.99 +>= 4.0 +MISSED"));
+        assertThat(report.lines()).anyMatch(line -> line.matches("log_ratio +0.84 +>= 0.85 +MISSED"));
     }
 
     @Test
