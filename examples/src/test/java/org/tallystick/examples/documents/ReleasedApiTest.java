@@ -23,7 +23,7 @@ import org.tallystick.examples.modules.MavenModule;
 import org.tallystick.support.AtomicFiles;
 
 /**
- * The API keeps every stable declaration of a release. Each file in {@code src/test/resources/api} has the listings of one release;
+ * The API keeps every stable declaration of a release, except the {@link ListedBreaks}. Each file in {@code src/test/resources/api} has the listings of one release;
  * {@code -Dbaseline.record} writes that of the current version. {@link PublicApiTest} compares the listings with the sources.
  */
 @Tag("architecture")
@@ -59,24 +59,74 @@ class ReleasedApiTest {
                 : List.of();
     }
 
+    private static ListedBreaks breaksSince(Path release) throws IOException {
+        String version = release.getFileName().toString().replace(".txt", "");
+        return ListedBreaks.since(version, Files.readString(MavenModule.ROOT.resolve("CHANGELOG.md")));
+    }
+
     @Test
-    void noStableDeclarationIsRemovedOrChanged() throws IOException {
+    void noStableDeclarationIsRemovedOrChangedUnlessTheChangelogListsIt() throws IOException {
         for (Path release : releases()) {
-            assertThat(lostDeclarations(Files.readString(release), currentListings()))
+            assertThat(breaksSince(release).unlisted(lostDeclarations(Files.readString(release), currentListings())))
                     .as(
-                            "lost since %s. A version that may break the API deletes that file, and has migration notes in the changelog",
-                            release)
+                            "lost since %s; restore it, or name it under \"%s\" in the changelog",
+                            release, ListedBreaks.HEADING)
                     .isEmpty();
         }
     }
 
     @Test
-    void existingImplementationsStillCompile() throws IOException {
+    void existingImplementationsStillCompileUnlessTheChangelogListsTheMethod() throws IOException {
         for (Path release : releases()) {
-            assertThat(newObligations(Files.readString(release), currentListings()))
-                    .as("added since %s to a type that users implement; give the method a default", release)
+            assertThat(breaksSince(release).unlisted(newObligations(Files.readString(release), currentListings())))
+                    .as(
+                            "added since %s to a type that users implement; give it a default, or name it under \"%s\" in the changelog",
+                            release, ListedBreaks.HEADING)
                     .isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "int count, long count, Breaking changes, `A.run`, ''",
+        "int count, long count, Breaking changes, `A.run(int)`, ''",
+        "int count, long count, Breaking changes, `A.runAll`, A.run",
+        "int count, long count, Breaking changes, `A`, A.run",
+        "int count, long count, Added, `A.run`, A.run",
+        "interface A, interface E, Breaking changes, `A`, ''",
+        "interface A, interface E, Breaking changes, `A.run`, A"
+    })
+    void aBreakIsAcceptedOnlyByItsName(String before, String after, String section, String entry, String unlisted) {
+        String changelog = "## [Unreleased]\n\n### " + section + "\n\n- " + entry + "\n\n## [1.0.0] - 2027-01-05\n";
+        List<String> lost = lostDeclarations(LISTING, LISTING.replace(before, after));
+
+        assertThat(String.join(
+                        " ",
+                        ListedBreaks.since("1.0.0", changelog).unlisted(lost).keySet()))
+                .isEqualTo(unlisted);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "m p: package q | q",
+                "m p A: record B<T>(int size) | A.B",
+                "m p A B: static <T> List<T> of(T) | A.B.of",
+                "m p A: A(int) | A.A",
+                "m p A: static final int MAX = 5 | A.MAX"
+            })
+    void aDeclarationIsNamedAsInJava(String declaration, String name) {
+        assertThat(ListedBreaks.since("1.0.0", "").unlisted(List.of(declaration)))
+                .containsOnlyKeys(name);
+    }
+
+    @Test
+    void aBreakThatTheReleaseItselfListedExcusesNothing() {
+        String changelog = "## [1.1.0]\n\n## [1.0.0]\n\n### Breaking changes\n\n- `A.run`\n";
+
+        assertThat(ListedBreaks.since("1.0.0", changelog).unlisted(List.of("m p A: void run()")))
+                .containsOnlyKeys("A.run");
     }
 
     @ParameterizedTest
