@@ -81,6 +81,21 @@ public interface LedgerState extends ContractCodecs, QueryClient {
     /** Returns an account's keys; empty if it has only its initial key. */
     CompletableFuture<Optional<AccountRecord>> keys(AccountId account);
 
+    /**
+     * Returns whether the ledger knows an account, which helps to detect a mistyped id. It does if the account has sent a
+     * transaction, has keys on the ledger or belongs to a contract, or if a contract's table names it: as a member, a governor,
+     * or the holder of a balance or a role, for example.
+     *
+     * <p>Tables whose key is not an account are scanned, up to 16 MiB for each contract. In a larger state, the result can be
+     * false for an account that has only received something. Use it for input from people, not for every call of a program.
+     *
+     * <p>A node overrides the default implementation, which looks only at the account's keys and its first lane.
+     */
+    @Experimental
+    default CompletableFuture<Boolean> hasSeen(AccountId account) {
+        return keys(account).thenCombine(nextSequence(account, 0), (keys, next) -> keys.isPresent() || next > 0);
+    }
+
     /** As {@link #keys}, but {@linkplain #queryBlocking(ContractId, Bytes) on the calling thread}. */
     Optional<AccountRecord> keysBlocking(AccountId account);
 

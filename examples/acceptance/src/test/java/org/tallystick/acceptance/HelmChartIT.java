@@ -114,7 +114,8 @@ class HelmChartIT {
         }
         cluster.shell(directory, "helm lint --strict $CHART -f net/values.yaml");
         String observer = "testnet-observer1-0";
-        tallystick("-d " + pods.volumeOf(observer) + " call token Issue symbol=EUR amount=1 to=" + "1".repeat(64));
+        tallystick("-d " + pods.volumeOf(observer) + " call token Issue symbol=EUR amount=1 --new-account to="
+                + "1".repeat(64));
         for (String host : List.of("testnet-observer1", "localhost")) {
             assertThat(cluster.shell(
                             directory,

@@ -166,7 +166,14 @@ class OutsideEngineIT {
                             () -> assertThat(Programs.attempt(cli("status")).code())
                                     .as(Files.readString(log))
                                     .isZero());
-            assertThat(tallystick("call", "token", "Issue", "symbol=EUR", "amount=1", "to=" + "1".repeat(64)))
+            assertThat(tallystick(
+                            "call",
+                            "token",
+                            "Issue",
+                            "symbol=EUR",
+                            "amount=1",
+                            "--new-account",
+                            "to=" + "1".repeat(64)))
                     .contains("Final in block");
         } finally {
             node.destroyForcibly().onExit().join();

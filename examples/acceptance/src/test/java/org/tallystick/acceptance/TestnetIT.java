@@ -30,7 +30,7 @@ import org.tallystick.fixtures.Programs;
 /** Runs what {@code tallystick testnet} writes, with a real Prometheus. */
 @Timeout(900)
 class TestnetIT {
-    private static final String ISSUE = " call token Issue symbol=EUR amount=1 to=" + "1".repeat(64);
+    private static final String ISSUE = " call token Issue symbol=EUR amount=1 --new-account to=" + "1".repeat(64);
     private static final String JAVA_OPTIONS = "-Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
 
     @TempDir

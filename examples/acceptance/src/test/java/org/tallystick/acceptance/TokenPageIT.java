@@ -66,7 +66,7 @@ class TokenPageIT extends InBrowser {
             go(page, "key");
             page.waitForDownload(() -> press(page, "Generate a key"));
             AccountId own = AccountId.fromHex(page.innerText("main dd a"));
-            AccountId family = Town.id(Town.FAMILY);
+            AccountId family = AccountId.fromHex("2".repeat(64));
             Hash euro = TokenContract.assetId(own, "EUR");
             go(page, "contracts/token");
 
@@ -77,7 +77,7 @@ class TokenPageIT extends InBrowser {
             field(form, "Amount EUR").fill("12.505");
             assertThat(form.locator("input:invalid")).hasCount(1);
             field(form, "Amount EUR").fill("500");
-            send(form);
+            confirmNewAccount(page, form, family);
             see(page, "has 100.00 EUR, but needs 500.00 EUR.");
             field(form, "Asset").fill("EUR@" + own);
             assertThat(form.locator(".resolved code")).hasText(euro.toString());
@@ -113,6 +113,22 @@ class TokenPageIT extends InBrowser {
             dutch.context().close();
         }
         assertThat(errors).isEmpty();
+    }
+
+    /** A confirmation counts only for the id that it shows. */
+    private void confirmNewAccount(Page page, Locator form, AccountId account) throws IOException {
+        Locator confirmation = form.getByLabel("This id is correct");
+        field(form, "To").fill("1".repeat(64));
+        send(form);
+        confirmation.check();
+        field(form, "To").fill(account.toString());
+        assertThat(confirmation).hasCount(0);
+        send(form);
+        assertThat(confirmation).not().isChecked();
+        see(page, "the ledger has never seen this account");
+        inspect(page, "token-new-account");
+        confirmation.check();
+        send(form);
     }
 
     private void payTheTill(Page page, Locator transfer) throws IOException {

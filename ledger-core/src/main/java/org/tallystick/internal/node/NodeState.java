@@ -25,6 +25,7 @@ import org.tallystick.contract.Query;
 import org.tallystick.contract.members.AccountRemovals;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.registry.Versions.ActiveVersion;
+import org.tallystick.internal.chain.AccountSearch;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.query.QueryService;
 import org.tallystick.internal.state.SchemaHistory;
@@ -124,6 +125,17 @@ final class NodeState implements LedgerState {
             try (ChainView view = node.chain().view()) {
                 StateReads state = view::state;
                 return removals.isRemoved(state.of(MembersContract.ID), node.self(), account);
+            }
+        }));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> hasSeen(AccountId account) {
+        Objects.requireNonNull(account, "account");
+        return supervisor.readLatest(node -> node.queries().read(() -> {
+            try (ChainView view = node.chain().view()) {
+                return AccountSearch.hasSeen(
+                        view, schemas.of(node.chain()).decoders().values(), account);
             }
         }));
     }

@@ -324,6 +324,9 @@ final class ContractCommands {
         @CommandLine.Mixin
         private RunningNode.IdempotencyOption idempotency;
 
+        @CommandLine.Mixin
+        private NewAccountOption newAccount;
+
         @CommandLine.ParentCommand
         private TallystickCli program;
 
@@ -340,10 +343,12 @@ final class ContractCommands {
         public Reply run(RunningNode node) throws MalformedException {
             ValueParser values =
                     new ValueParser(node, () -> Optional.of(signing.at(node).id()));
+            List<ParsedOperation> drafts = new ArrayList<>();
             for (List<String> callArgs : splitAtPlus(args)) {
                 // validate all calls before depositing anything
-                parseCall(node, callArgs, values, draft -> AttachmentArguments.PLACEHOLDER);
+                drafts.add(parseCall(node, callArgs, values, draft -> AttachmentArguments.PLACEHOLDER));
             }
+            newAccount.check(node, drafts, args, () -> signing.account(node));
             List<ParsedOperation> calls = new ArrayList<>();
             for (List<String> callArgs : splitAtPlus(args)) {
                 calls.add(parseCall(node, callArgs, values, draft -> deposit(node, draft)));

@@ -203,10 +203,13 @@ final class KeyValueCommands implements NamedStoreCommand.Family {
         @Parameters(index = "2", paramLabel = "ACCOUNT", description = "The name or id of the account.")
         private String account;
 
+        @Mixin
+        private NewAccountOption newAccount;
+
         @Override
         Reply execute(RunningNode node) {
             Call<Long> call =
-                    new KeyValueContract.SetKeyOwner(name, key, node.accounts().parse(account));
+                    new KeyValueContract.SetKeyOwner(name, key, newAccount.parse(node, account, () -> sender(node)));
             return send(node, call, version -> "Version: " + version);
         }
     }

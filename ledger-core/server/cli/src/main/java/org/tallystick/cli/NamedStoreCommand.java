@@ -119,6 +119,10 @@ abstract class NamedStoreCommand implements Remote {
         @Mixin
         private RunningNode.IdempotencyOption idempotency;
 
+        final AccountId sender(RunningNode node) {
+            return signing.account(node);
+        }
+
         final <R> Reply send(RunningNode node, Call<R> call, Function<R, String> describe) {
             CallOutcome<R> result =
                     idempotency.applyTo(signing.at(node)).callForOutcome(call).join();
@@ -133,18 +137,24 @@ abstract class NamedStoreCommand implements Remote {
     /** A command whose second argument is an account. */
     abstract static class WriteForAccount extends Write {
         @Parameters(index = "1", paramLabel = "ACCOUNT", description = "The name or id of the account.")
-        private String account;
+        String account;
+    }
 
-        final AccountId account(RunningNode node) {
-            return node.accounts().parse(account);
+    /** A command that gives that account a right. */
+    abstract static class GrantToAccount extends WriteForAccount {
+        @Mixin
+        private NewAccountOption newAccount;
+
+        final AccountId grantee(RunningNode node) {
+            return newAccount.parse(node, account, () -> sender(node));
         }
     }
 
     @Command(name = "allow", description = "Allow an account to write.")
-    static final class AllowWriter extends WriteForAccount {
+    static final class AllowWriter extends GrantToAccount {
         @Override
         Reply execute(RunningNode node) {
-            return send(node, family.setWriter(name, account(node), true), String::valueOf);
+            return send(node, family.setWriter(name, grantee(node), true), String::valueOf);
         }
     }
 
@@ -152,15 +162,15 @@ abstract class NamedStoreCommand implements Remote {
     static final class RevokeWriter extends WriteForAccount {
         @Override
         Reply execute(RunningNode node) {
-            return send(node, family.setWriter(name, account(node), false), String::valueOf);
+            return send(node, family.setWriter(name, node.accounts().parse(account), false), String::valueOf);
         }
     }
 
     @Command(name = "transfer", description = "Make another account the owner.")
-    static final class TransferName extends WriteForAccount {
+    static final class TransferName extends GrantToAccount {
         @Override
         Reply execute(RunningNode node) {
-            return send(node, family.setOwner(name, account(node)), String::valueOf);
+            return send(node, family.setOwner(name, grantee(node)), String::valueOf);
         }
     }
 

@@ -13,6 +13,7 @@ import org.tallystick.api.CallOutcome;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Preview;
 import org.tallystick.ballot.contract.Poll;
+import org.tallystick.cli.ContractCommands.ParsedOperation;
 import org.tallystick.cli.TallystickCli.Remote;
 import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.contract.Call;
@@ -75,6 +76,9 @@ final class ProposeCommand implements Remote {
 
     @CommandLine.Mixin
     private RunningNode.SigningOptions signing;
+
+    @CommandLine.Mixin
+    private NewAccountOption newAccount;
 
     @Option(names = "--reason", paramLabel = "TEXT", description = "Recorded on-chain permanently.")
     private String reason = "";
@@ -144,14 +148,21 @@ final class ProposeCommand implements Remote {
         }
         ValueParser values = new ValueParser(node, () -> Optional.of(GovernanceContract.ACCOUNT));
         List<EncodedCall> others = new ArrayList<>();
+        List<ParsedOperation> typedCalls = new ArrayList<>();
         List<ContractCode> code = new ArrayList<>(program.packagedCode());
         for (List<String> args : ContractCommands.splitAtPlus(changes)) {
             requireExtension(args);
-            if (!isRelease(args)) {
-                others.addAll(calls(node, args, values));
+            if (args.get(0).equals("call")) { // encoded with the on-chain schema, since the node lacks its classes
+                ParsedOperation call =
+                        ParsedOperation.of(node, args.subList(1, args.size()), ContractSchema::calls, values);
+                typedCalls.add(call);
+                others.add(new EncodedCall(call.contract().name(), call.encoded()));
+            } else if (!isRelease(args)) {
+                others.addAll(encoded(node, builtInCalls(node, args)));
             }
             missingCode(node, args).filter(missing -> !code.contains(missing)).ifPresent(code::add);
         }
+        newAccount.check(node, typedCalls, changes, () -> signing.account(node));
         if (gracePeriod().isPresent() && code.isEmpty()) {
             throw Exit.USAGE.because("--grace goes with a change that releases code, such as release JAR");
         }
@@ -296,16 +307,6 @@ final class ProposeCommand implements Remote {
             PollCommands.requireCapacityForPolls(ledger, preview, "nothing was proposed");
         }
         return preview;
-    }
-
-    /** Returns the calls for one change. Encodes a call using the on-chain schema, since the node lacks its classes. */
-    private List<EncodedCall> calls(RunningNode node, List<String> args, ValueParser values) throws Exception {
-        if (args.get(0).equals("call")) {
-            ContractCommands.ParsedOperation call = ContractCommands.ParsedOperation.of(
-                    node, args.subList(1, args.size()), ContractSchema::calls, values);
-            return List.of(new EncodedCall(call.contract().name(), call.encoded()));
-        }
-        return encoded(node, builtInCalls(node, args));
     }
 
     private static List<EncodedCall> encoded(RunningNode node, List<? extends Call<?>> calls) {

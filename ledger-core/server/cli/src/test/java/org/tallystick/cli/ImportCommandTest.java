@@ -167,7 +167,7 @@ class ImportCommandTest extends Terminal {
     void keysAreSetInOrderUpToOneOfAnotherAccount() throws Exception {
         open(Parameters.DEFAULT);
         ok("a", "kv put prices k150 theirs");
-        ok("a", "kv transfer-key prices k150 " + Town.id(Town.FAMILY));
+        ok("a", "kv transfer-key prices k150 --new-account " + Town.id(Town.FAMILY));
         List<String> lines = numbered(200, "{\"key\": \"k%d\", \"text\": \"old\"}");
         lines.addAll(List.of("{\"key\": \"k151\", \"bytes\": \"00ff\"}", "{\"key\": \"k1\", \"value\": 1}"));
         save(lines);
@@ -189,7 +189,7 @@ class ImportCommandTest extends Terminal {
     void aKeyThatIsTakenAfterTheCheckIsReported() throws Exception {
         open(Parameters.DEFAULT);
         ok("a", "kv put prices k2 theirs");
-        ok("a", "kv transfer-key prices k2 " + Town.id(Town.FAMILY));
+        ok("a", "kv transfer-key prices k2 --new-account " + Town.id(Town.FAMILY));
         KeyValueCommands.PutChunk overtaken = new KeyValueCommands.PutChunk() {
             @Override
             Optional<Reason> predictRefusal(Ledger unused, AccountId sender, KeyValueContract.Put put) {

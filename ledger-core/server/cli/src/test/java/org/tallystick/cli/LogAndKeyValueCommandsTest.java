@@ -150,7 +150,7 @@ class LogAndKeyValueCommandsTest extends Terminal {
     private void theOwnerDecidesWhoAppends() {
         String append = "log append audit x --key clerk.p12";
         fails(append, Exit.REJECTED, "NotAWriter");
-        ok("a", "log allow audit " + clerk);
+        ok("a", "log allow audit --new-account " + clerk);
         ok("a", append);
         assertThat(ok("a", "log access audit")).contains("Writer: " + clerk);
         ok("a", "log revoke audit " + clerk);

@@ -165,7 +165,7 @@ class ProcessEnvironmentIT extends Terminal {
     private String logOfALedger(String variables) throws Exception {
         Process node = start("a", shell(variables + " " + DEVELOPMENT + " exec tallystick run >log 2>&1"));
         ok("a", "status --wait --timeout 200");
-        ok("a", "call token Issue symbol=EUR amount=1 to=" + "1".repeat(64));
+        ok("a", "call token Issue symbol=EUR amount=1 --new-account to=" + "1".repeat(64));
         node.destroy();
         node.waitFor();
         return Files.readString(directory.resolve("log"));

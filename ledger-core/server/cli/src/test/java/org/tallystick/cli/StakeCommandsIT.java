@@ -30,7 +30,7 @@ class StakeCommandsIT extends Terminal {
         ok(
                 "assen",
                 "call token Transfer asset=" + member("asset", "assen", "stake") + " to="
-                        + member("account", "breda", "keys") + " amount=3000000000");
+                        + member("account", "breda", "keys") + " amount=3000000000 --new-account");
         until(
                 "breda",
                 "query token BalanceOf asset=" + member("asset", "breda", "stake") + " account="

@@ -160,6 +160,9 @@ public final class Documents {
     /** An account; {@code keys} is empty while it has only its first key. */
     public record AccountDocument(AccountId id, Optional<AccountRecord> keys, Optional<String> organisation) {}
 
+    /** Whether an account has sent a transaction, belongs to a contract, or is named in a contract's table. */
+    public record AccountSeen(boolean seen) {}
+
     /** The values that a client puts into its next transaction in a lane. */
     public record LaneState(int lane, long sequence, Instant validUntil, long resourceLimit) {}
 

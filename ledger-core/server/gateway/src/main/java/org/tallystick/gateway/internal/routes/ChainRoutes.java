@@ -14,6 +14,7 @@ import org.tallystick.gateway.internal.access.TransactionFilter;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.response.ChainPosition;
 import org.tallystick.gateway.internal.response.Documents.AccountDocument;
+import org.tallystick.gateway.internal.response.Documents.AccountSeen;
 import org.tallystick.gateway.internal.response.Documents.BlockDocument;
 import org.tallystick.gateway.internal.response.Documents.BlockList;
 import org.tallystick.gateway.internal.response.Documents.Standing;
@@ -72,7 +73,12 @@ public final class ChainRoutes {
                         .id("getAccount")
                         .summary("The keys of an account, unless it has only its first, and its organisation")
                         .access(RouteAccess.ALL)
-                        .respondJson(AccountDocument.class, this::account));
+                        .respondJson(AccountDocument.class, this::account),
+                chain("/v1/accounts/{account}/seen")
+                        .id("getAccountSeen")
+                        .summary("Whether the ledger has seen an account; detects a mistyped id")
+                        .access(RouteAccess.ALL)
+                        .respondJson(AccountSeen.class, this::accountSeen));
     }
 
     private static Route.RouteBuilder chain(String path) {
@@ -199,6 +205,11 @@ public final class ChainRoutes {
             return new TransactionDocument(id, Standing.PENDING, Optional.empty(), Optional.empty());
         }
         throw HttpProblem.notFound("transaction " + id);
+    }
+
+    private AccountSeen accountSeen(AuthorizedRequest request) {
+        AccountId id = AccountId.fromHex(request.parameters().get("account"));
+        return new AccountSeen(ledger.state().hasSeen(id).join());
     }
 
     private AccountDocument account(AuthorizedRequest request) {

@@ -196,7 +196,8 @@ function accountField(name) {
     return ids.length === 1 ? { id: ids[0] } : { error: t(ids.length > 1 ? 'form.ambiguous' : 'form.noSuchAccount') };
   };
   const own = session.key ? [[session.key.account, t('key.title')]] : [];
-  return namedIdField(name, {}, { hint: t('form.accountHint'), suggestions: [...own, ...session.names], resolve });
+  const options = { hint: t('form.accountHint'), suggestions: [...own, ...session.names], resolve };
+  return namedIdField(name, { 'data-takes-account': true }, options);
 }
 
 /**
@@ -450,7 +451,7 @@ function personalControl(schema, record, name) {
   const terms = attachmentTerms();
   const nodes = [note('good', t('form.personal')), controls.map(({ node }) => node), terms.node];
   return {
-    node: el('fieldset', { spellcheck: 'false' }, el('legend', name), nodes),
+    node: el('fieldset', { spellcheck: 'false', 'data-personal': true }, el('legend', name), nodes),
     read: () => ({
       ...Object.fromEntries(fields.map((field, index) => [field.name, controls[index].read()])),
       ...terms.read(),

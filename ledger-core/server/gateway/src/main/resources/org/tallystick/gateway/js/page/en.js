@@ -242,6 +242,11 @@ export const EN = {
   'form.accountHint': 'A name, an id, or contract:NAME',
   'form.tokenHint': 'A token from the list, SYMBOL@ISSUER, or an id',
   'form.ambiguous': 'Several accounts have this name. Enter an id instead.',
+  'form.unseenAccount':
+    'Nothing was sent: the ledger has never seen this account. Check every character, since what a wrong id receives is lost. If the account is new, confirm it above and try again.',
+  'form.uncheckedAccount':
+    'Nothing was sent: your key may not look up accounts. Check every character, since what a wrong id receives is lost. Then confirm it above and try again.',
+  'form.confirmAccount': 'This id is correct, even if the account is new:',
   'form.noSuchAccount': 'No account has this name. An id has 64 characters.',
   'form.noSuchToken': 'No token was found. Choose one from the list, or type SYMBOL@ISSUER.',
   'form.noSuchContract': 'This ledger has no contract with this name.',

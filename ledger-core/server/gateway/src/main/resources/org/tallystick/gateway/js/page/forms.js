@@ -5,6 +5,7 @@ import { control } from './controls.js';
 import { el, facts, fill, link, note } from './elements.js';
 import { blockLink } from './formats.js';
 import { fieldsOf, withAssetOf } from './labels.js';
+import { newAccountCheck } from './new-accounts.js';
 import { isGovernor, lookUpAssetsIn, lookUpNamedAsset, session } from './session.js';
 import { phrase, t } from './texts.js';
 import { detailsLink, sentence, show, story } from './values.js';
@@ -88,23 +89,24 @@ async function hasOtherDecimalsForGovernors({ symbol }) {
 /**
  * @param {string} contract
  * @param {string} name
- * @param {() => object} readFields
+ * @param {(submit: (value: object) => Promise<Child>) => Promise<Child>} withValue checks the form, then submits its value
  * @param {HTMLElement} result
  * @param {boolean} canBeProposed
  */
-function callButtons(contract, name, readFields, result, canBeProposed) {
+function callButtons(contract, name, withValue, result, canBeProposed) {
   if (!session.key) {
     return note('warn', phrase('form.needKey', { link: link('key', t('key.title')) }));
   }
-  const sendButton = actionButton(t('form.send'), result, async () => send(contract, name, readFields()));
+  const sendButton = actionButton(t('form.send'), result, () => withValue((value) => send(contract, name, value)));
   if (!isGovernor() || !canBeProposed) {
     return el('div.row', sendButton);
   }
-  const proposeButton = secondaryButton(t('form.propose'), result, async () => {
-    const value = readFields();
+  /** @param {object} value */
+  const propose = async (value) => {
     const isMisread = contract === 'token' && name === 'Issue' && (await hasOtherDecimalsForGovernors(value));
     return isMisread ? note('bad', t('form.otherDecimals')) : proposeAll([{ contract, name, value }]);
-  });
+  };
+  const proposeButton = secondaryButton(t('form.propose'), result, () => withValue(propose));
   return [el('div.row', sendButton, proposeButton), el('small', t('form.replaces'))];
 }
 
@@ -131,8 +133,14 @@ export function callForm(schema, { name }) {
   const readBack = el('div.lead');
   const result = output();
   const canBeProposed = !holdsAttachment(schema, { type: name }); // only the depositor can reference an attachment
-  const buttons = callButtons(contract, name, fields.read, result, canBeProposed);
-  const form = el('form', { autocomplete: 'off' }, fields.node, readBack, buttons);
+  const form = el('form', { autocomplete: 'off' }, fields.node, readBack);
+  const newAccounts = newAccountCheck(`${contract}.${name}`, form);
+  /** @param {(value: object) => Promise<Child>} submit */
+  const withValue = async (submit) => {
+    const value = fields.read();
+    return (await newAccounts.refusal(value)) ?? submit(value);
+  };
+  fill(form, [...form.childNodes], newAccounts.node, callButtons(contract, name, withValue, result, canBeProposed));
   const ownAsset = contract === 'token' && name === 'Issue' && { issuer: session.key?.account };
   form.oninput = () =>
     fill(

@@ -250,6 +250,11 @@ export const NL = {
   'form.accountHint': 'Een naam, een id, of contract:NAAM',
   'form.tokenHint': 'Een token uit de lijst, SYMBOOL@UITGEVER, of een id',
   'form.ambiguous': 'Meerdere accounts hebben deze naam. Vul een id in.',
+  'form.unseenAccount':
+    'Er is niets verstuurd: het grootboek kent dit account niet. Controleer elk teken, want wat een verkeerd id ontvangt, is verloren. Is het account nieuw, bevestig het dan hierboven en probeer het opnieuw.',
+  'form.uncheckedAccount':
+    'Er is niets verstuurd: uw sleutel mag geen accounts opzoeken. Controleer elk teken, want wat een verkeerd id ontvangt, is verloren. Bevestig het dan hierboven en probeer het opnieuw.',
+  'form.confirmAccount': 'Dit id klopt, ook als het account nieuw is:',
   'form.noSuchAccount': 'Geen account heeft deze naam. Een id heeft 64 tekens.',
   'form.noSuchToken': 'Geen token gevonden. Kies er een uit de lijst, of typ SYMBOOL@UITGEVER.',
   'form.noSuchContract': 'Dit grootboek heeft geen contract met deze naam.',
