@@ -110,6 +110,9 @@ public interface Definition extends Operations {
      */
     void every(Duration delay, Consumer<Clerk> task);
 
+    /** Returns the queue for background jobs, which runs 8 at a time and holds 256. Handlers may retain the reference. */
+    JobQueue jobs();
+
     /**
      * Adds a source of health findings, in English and each with its remedy. Called frequently from any thread; must not
      * block. An exception is reported as a warning in place of this source's result.

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.tallystick.api.RevertedException;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.Definition;
 import org.tallystick.application.DossierContract.Adopt;
@@ -31,7 +32,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
- * Compares households with the population register: at sign-in, after an order, and daily. It ends access, revokes the keys that
+ * Compares households with the population register: at sign-in, before a credit is used, after an order, and daily. It ends access, revokes the keys that
  * depended on it, tells the adults, and puts open questions on the work list. It never starts access. Every step is idempotent, so
  * the next check completes an interrupted one. Thread-safe; methods block.
  */
@@ -110,21 +111,47 @@ public record AccessFollowUp(Town town) {
 
     /** Checks one household. Rejects the operation with {@code RegisterUnavailable} during an outage. */
     public void check(Hash household, AuthorityCheck register, Clerk clerk) {
+        check(household, register, clerk, () -> {});
+    }
+
+    /** @param onEnforced runs once the keys are revoked, before the work list and the notices are updated */
+    void check(Hash household, AuthorityCheck register, Clerk clerk, Runnable onEnforced) {
+        try {
+            checkOnce(household, register, clerk, onEnforced);
+        } catch (RevertedException | OperationRejectedException e) {
+            if (e instanceof OperationRejectedException && !"Overtaken".equals(e.getMessage())) {
+                throw e;
+            }
+            checkOnce(
+                    household, register, clerk, onEnforced); // a concurrent check or order may have taken the same step
+        }
+    }
+
+    private void checkOnce(Hash household, AuthorityCheck register, Clerk clerk, Runnable onEnforced) {
         town.dossiers()
                 .find(household, Household.class)
                 .filter(version -> !town.households().isBeingErased(version))
                 .ifPresent(version -> {
                     Households.addressees(version).forEach(adult -> endAccess(adult, register, clerk));
                     revokeKeys(version, clerk);
-                    Households.addressees(version).filter(register::hasDied).forEach(adult -> blockPhone(adult, clerk));
+                    phonesToBlock(version, register)
+                            .forEach(letter -> town.kit().devices().block(clerk, letter, version.id()));
+                    onEnforced.run();
                     updateReview(version, register, clerk);
                     Households.addressees(version).forEach(adult -> announce(adult, register, clerk));
                 });
     }
 
-    private void endAccess(Addressee adult, AuthorityCheck register, Clerk clerk) {
+    /** Whether {@link #check} would end access or revoke a key. Writes nothing, and is rejected in the same way during an outage. */
+    boolean isOutdated(Version<Household> version, AuthorityCheck register) {
+        return Households.addressees(version)
+                        .anyMatch(adult -> !newEnds(adult, register).isEmpty())
+                || !phonesToBlock(version, register).isEmpty()
+                || !revocations(version).isEmpty();
+    }
+
+    private List<AccessEnd> newEnds(Addressee adult, AuthorityCheck register) {
         Instant now = town.kit().now();
-        Optional<Version<EndedAccess>> old = town.access().endedOf(adult.guardian());
         List<AccessEnd> added = new ArrayList<>();
         for (Member member : town.access().membersOf(adult)) {
             AccessFinding finding = register.finding(adult.household().value(), adult.parent(), member);
@@ -133,7 +160,14 @@ public record AccessFollowUp(Town town) {
                         adult.guardian().entryFor(member).orElseThrow().id(), finding, now));
             }
         }
-        boolean isOld = old.filter(version -> version.at().plus(RENEWAL_AGE).isBefore(now))
+        return added;
+    }
+
+    private void endAccess(Addressee adult, AuthorityCheck register, Clerk clerk) {
+        Optional<Version<EndedAccess>> old = town.access().endedOf(adult.guardian());
+        List<AccessEnd> added = new ArrayList<>(newEnds(adult, register));
+        boolean isOld = old.filter(version ->
+                        version.at().plus(RENEWAL_AGE).isBefore(town.kit().now()))
                 .isPresent();
         if (isOld || !added.isEmpty()) {
             old.ifPresent(version -> added.addAll(0, version.value().ends()));
@@ -143,11 +177,17 @@ public record AccessFollowUp(Town town) {
         }
     }
 
-    /**
-     * Revokes each letter, phone, card and coupon of an adult who has no access to its entitlement, and each letter that is no longer
-     * on file: an order can fail after it has adopted the household.
-     */
     private void revokeKeys(Version<Household> version, Clerk clerk) {
+        // An order may meanwhile have given the letter's slot to another adult.
+        Call<?> guard = town.dossiers().whileCurrent(version);
+        Clerk.forEach(revocations(version), call -> clerk.callTogether(List.of(guard, call)));
+    }
+
+    /**
+     * Returns the calls that revoke each letter, phone, card and coupon of an adult who has no access to its entitlement, and each
+     * letter that is no longer on file: an order can fail after it has adopted the household.
+     */
+    private List<Call<?>> revocations(Version<Household> version) {
         List<Call<?>> calls = new ArrayList<>();
         Map<Hash, List<AccountId>> rightsByPerson = new HashMap<>();
         Households.addressees(version)
@@ -175,21 +215,20 @@ public record AccessFollowUp(Town town) {
                             .isPresent())
                     .forEach(account -> calls.add(new BlockCard(account)));
         }
-        // An order may meanwhile have given the letter's slot to another adult.
-        Call<?> guard = town.dossiers().whileCurrent(version);
-        Clerk.forEach(calls, call -> clerk.callTogether(List.of(guard, call)));
+        return calls;
     }
 
-    /** The phone would still show the adult's own messages and bank account. */
-    private void blockPhone(Addressee adult, Clerk clerk) {
-        Hash letter = adult.guardian().letter().hash();
-        if (town.kit()
-                .devices()
-                .find(letter)
-                .filter(log -> log.value().isBlocked())
-                .isEmpty()) {
-            town.kit().devices().block(clerk, letter, adult.household().id());
-        }
+    /** Returns the letters of dead adults whose phone is not blocked. It would still show their own messages and bank account. */
+    private List<Hash> phonesToBlock(Version<Household> version, AuthorityCheck register) {
+        return Households.addressees(version)
+                .filter(register::hasDied)
+                .map(adult -> adult.guardian().letter().hash())
+                .filter(letter -> town.kit()
+                        .devices()
+                        .find(letter)
+                        .filter(log -> log.value().isBlocked())
+                        .isEmpty())
+                .toList();
     }
 
     private void updateReview(Version<Household> version, AuthorityCheck register, Clerk clerk) {

@@ -18,8 +18,8 @@ import org.tallystick.model.Hash;
 
 /**
  * Decides who may see and spend a member's entitlements: an adult with an {@link AccessEntry} that allows it and has not
- * {@linkplain EndedAccess ended}. Every operation for a parent asks here. It does not query the population register, so an outage
- * changes nothing. Thread-safe; methods block.
+ * {@linkplain EndedAccess ended}. Every operation for a parent asks here. It does not query the population register;
+ * {@link AccessRefresher} does that first. Thread-safe; methods block.
  */
 public record MemberAccess(Kit kit) {
     /** Returns the members to whom an adult has access. */

@@ -3,10 +3,12 @@ package org.tallystick.examples.municipality;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Access;
 import org.tallystick.application.Dossiers;
 import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.JobQueue;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.OrderKind;
@@ -19,7 +21,7 @@ import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.register.PopulationRegister;
 import org.tallystick.model.AccountId;
 
-/** Shared context for all parts of the application. Stateless and thread-safe; methods may block. */
+/** Shared context for all parts of the application. Thread-safe; methods may block. */
 public final class Town {
     /** Rate limit per key of a resident or shop, because each write uses the town's quota. */
     public static final int WRITES_PER_MINUTE = 30;
@@ -58,12 +60,19 @@ public final class Town {
     private final TownSettings settings;
     private final Optional<Signer> pinKey;
     private final PopulationRegister populationRegister;
+    private final AccessRefresher accessRefresher;
 
-    public Town(Kit kit, TownSettings settings, Optional<Signer> pinKey, PopulationRegister populationRegister) {
+    public Town(
+            Kit kit,
+            TownSettings settings,
+            Optional<Signer> pinKey,
+            PopulationRegister populationRegister,
+            JobQueue jobs) {
         this.kit = kit;
         this.settings = settings;
         this.pinKey = pinKey;
         this.populationRegister = populationRegister;
+        this.accessRefresher = new AccessRefresher(this, jobs);
     }
 
     /** A kind of order that one benefits officer prepares and another approves. */
@@ -146,6 +155,11 @@ public final class Town {
         return new MemberAccess(kit);
     }
 
+    /** Brings access up to date with the population register. Every operation that accepts a card for a payment calls it first. */
+    public AccessRefresher accessRefresher() {
+        return accessRefresher;
+    }
+
     /** Returns the lookup for letter keys. */
     public LetterKeys letters() {
         return new LetterKeys(new Printings(this)::codeOf);
@@ -184,11 +198,25 @@ public final class Town {
                 || households().bySession(caller).isPresent());
     }
 
-    /** Returns the parent whose phone or session sent the request; rejects other callers with {@code NotAllowed}. */
+    /**
+     * Returns the parent whose phone or session sent the request, with access {@linkplain AccessRefresher brought up to date}. Rejects
+     * other callers with {@code NotAllowed}.
+     */
     public Addressee beneficiary(Request request) {
+        AccountId key = request.caller();
+        List<Addressee> places = households()
+                .byPhone(key)
+                .map(List::of)
+                .or(() -> kit.residents()
+                        .signedIn(key)
+                        .map(resident -> households().byParentBsn(resident.bsn())))
+                .orElse(List.of());
+        accessRefresher.refreshHouseholds(
+                places.stream().map(place -> place.household().id()).toList());
+        // The refresh may have revoked the key, or changed which household a session shows.
         return households()
-                .byPhone(request.caller())
-                .or(() -> households().bySession(request.caller()))
+                .byPhone(key)
+                .or(() -> households().bySession(key))
                 .orElseThrow(() -> Operation.rejection("NotAllowed"));
     }
 }

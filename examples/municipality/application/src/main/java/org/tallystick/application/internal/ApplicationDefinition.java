@@ -48,6 +48,7 @@ final class ApplicationDefinition implements Definition {
 
     private final RunningKit kit;
     private final NodeApplication.Setup setup;
+    private final ServiceJobQueue jobs;
     private final Map<String, RegisteredOperation> operations = new TreeMap<>();
     private final Map<String, URL> files = new TreeMap<>(Pages.ofKit());
     private final Map<String, Function<String, Optional<Document>>> publications = new TreeMap<>();
@@ -66,6 +67,7 @@ final class ApplicationDefinition implements Definition {
     ApplicationDefinition(RunningKit kit, NodeApplication.Setup setup) {
         this.kit = kit;
         this.setup = setup;
+        this.jobs = new ServiceJobQueue(kit);
     }
 
     @Override
@@ -255,6 +257,11 @@ final class ApplicationDefinition implements Definition {
             throw new IllegalArgumentException("a task's delay must be at least one millisecond");
         }
         tasks.add(new TaskDefinition(delay, task));
+    }
+
+    @Override
+    public ServiceJobQueue jobs() {
+        return jobs;
     }
 
     @Override

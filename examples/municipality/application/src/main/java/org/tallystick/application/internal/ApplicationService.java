@@ -195,6 +195,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
 
     @Override
     public void start(Ledger ledger) {
+        definition.jobs().start(this::thread);
         kit.link().start(ledger);
         taskThreads.setCorePoolSize(backgroundTasks.size()); // so that a blocked task delays no other
         taskStarts.forEach(Runnable::run);
@@ -271,6 +272,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
         backgroundTasks.forEach(BackgroundTask::close);
         taskThreads.shutdownNow();
         workers.shutdownNow();
+        definition.jobs().stop();
         threads.forEach(Thread::interrupt);
         if (!SystemRuntime.joinAll(List.copyOf(threads), CLOSE_TIMEOUT)) {
             LOG.warn("an application handler did not terminate");

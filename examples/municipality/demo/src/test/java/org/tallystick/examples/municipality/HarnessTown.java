@@ -94,7 +94,12 @@ public final class HarnessTown {
                 .office(Town.OFFICER, Entitlement.ISSUER, Entitlement.PAYER, MembersContract.GATEKEEPER)
                 .calls());
         ledger.appoint(HarnessKit.TOWN, Town.OFFICER, preparer, approver);
-        town = new Town(kit, SETTINGS, Optional.of(harness.signer(account("pin key"))), register.apply(population));
+        town = new Town(
+                kit,
+                SETTINGS,
+                Optional.of(harness.signer(account("pin key"))),
+                register.apply(population),
+                service.jobs());
         service.keep(Kind.of(StaffName.class).listed());
         LookupsPart.install(town.register(), service);
         TownApplication.installParts(town, service);
@@ -111,7 +116,9 @@ public final class HarnessTown {
             HarnessKit own = kit.auditedBy(DemoTown.AUDITOR);
             auditorsService = new HarnessService(own);
             TownApplication.installParts(
-                    new Town(own, SETTINGS, Optional.empty(), PopulationRegister.notConnected()), auditorsService);
+                    new Town(
+                            own, SETTINGS, Optional.empty(), PopulationRegister.notConnected(), auditorsService.jobs()),
+                    auditorsService);
         }
         return auditorsService;
     }

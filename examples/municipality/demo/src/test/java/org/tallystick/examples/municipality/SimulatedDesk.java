@@ -53,7 +53,7 @@ public final class SimulatedDesk {
 
     /** It has no settings. */
     public Town town() {
-        return new Town(kit(), null, Optional.empty(), PopulationRegister.notConnected());
+        return new Town(kit(), null, Optional.empty(), PopulationRegister.notConnected(), job -> false);
     }
 
     /** Of a caller who is not staff. */

@@ -253,7 +253,7 @@ public final class TownApplication extends Application {
         Kit kit = application.kit();
         Optional<Signer> pinKey =
                 isOperator ? Optional.of(pinKey(application.setup().values(), kit)) : Optional.empty();
-        Town town = new Town(kit, settings, pinKey, register);
+        Town town = new Town(kit, settings, pinKey, register, application.jobs());
         application.oversight(isOperator ? Town.OFFICER : Town.AUDITOR);
         // The web UI renders all QR codes locally, because they contain secrets.
         QrOperations.install(application, Access.of(caller -> false), town.shops());

@@ -117,6 +117,7 @@ record PinService(Town town) {
         Operation.require(
                 pass.mode() == Mode.EXACT && pass.submitter().equals(Optional.of(shop)) && isForNow, "BadCardPass");
         Operation.require(town.kit().isSigned(signed, Pay.class), "WrongSignature");
+        town.accessRefresher().refreshCards(List.of(signed.signer()));
         town.kit().query(new ScanOf(signed.signer(), shop, now)); // reverts unless the card is valid at this shop
         return town.kit()
                 .query(new CardOf(signed.signer()))

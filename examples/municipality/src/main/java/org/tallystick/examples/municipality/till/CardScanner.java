@@ -33,6 +33,7 @@ record CardScanner(Town town) {
 
     /** Returns at least one card, or rejects the operation with the contract's reason. */
     List<UsableCard> scan(AccountId shop, List<AccountId> cards) {
+        town.accessRefresher().refreshCards(cards);
         List<UsableCard> usable = new ArrayList<>();
         List<String> reasons = new ArrayList<>();
         for (AccountId card : cards.stream().distinct().toList()) {
@@ -67,6 +68,7 @@ record CardScanner(Town town) {
     }
 
     CardList schemeOfCoupon(AccountId shop, AccountId coupon) {
+        town.accessRefresher().refreshCards(List.of(coupon));
         Card card = town.kit()
                 .query(new CardOf(coupon))
                 .filter(found -> found.medium() == Medium.COUPON)

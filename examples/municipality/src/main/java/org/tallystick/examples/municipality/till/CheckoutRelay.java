@@ -2,6 +2,7 @@ package org.tallystick.examples.municipality.till;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.RevertedException;
@@ -44,7 +45,7 @@ import org.tallystick.examples.municipality.till.CheckoutOperations.WorkingCards
 import org.tallystick.model.AccountId;
 
 /**
- * Relays a payment request from a point of sale to a phone, and the response back. Uses no SQL and files no dossiers.
+ * Relays a payment request from a point of sale to a phone, and the response back. Works without the database.
  * Thread-safe.
  */
 final class CheckoutRelay {
@@ -101,6 +102,7 @@ final class CheckoutRelay {
     /** A phone that supplies another phone's key learns nothing from doing so, and cannot sign with it. */
     private PhoneView open(OpenCheckout open, Request request) {
         Operation.require(!open.cards().isEmpty(), "NothingToDo");
+        town.accessRefresher().refreshCards(open.cards()); // gives a slow register time until the scan
         checkouts.lastOf(request.caller()).ifPresent(this::syncWithLedger);
         return checkouts.open(request.caller(), open.cards(), now()).phoneView();
     }
@@ -113,6 +115,8 @@ final class CheckoutRelay {
 
     private void respond(AnswerTill response, Request request) {
         PhoneCheckout checkout = checkouts.ofPhone(request.caller(), response.code(), now());
+        // A phone can keep a payment request open for any time.
+        response.pass().ifPresent(pass -> town.accessRefresher().refreshCards(List.of(pass.signer())));
         response.pass().ifPresentOrElse(pass -> checkout.agree(pass, now()), checkout::end);
     }
 

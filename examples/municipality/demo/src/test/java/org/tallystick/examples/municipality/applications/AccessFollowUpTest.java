@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,8 @@ import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
 import org.tallystick.application.PostalLetter;
+import org.tallystick.contracts.entitlement.PaymentRecords.Mode;
+import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.RightRecords.CardOf;
 import org.tallystick.contracts.entitlement.RightRecords.IssueCoupon;
@@ -28,6 +31,7 @@ import org.tallystick.contracts.entitlement.RightRecords.IssueLetter;
 import org.tallystick.contracts.entitlement.RightRecords.LetterOf;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.RightRecords.RevokeLetter;
+import org.tallystick.contracts.entitlement.SchemeRecords.Product;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.FamilyNotices;
@@ -79,6 +83,13 @@ import org.tallystick.examples.municipality.register.RegisterDate;
 import org.tallystick.examples.municipality.requests.Inquiry;
 import org.tallystick.examples.municipality.requests.RequestOperations.AskQuestion;
 import org.tallystick.examples.municipality.requests.RequestOperations.MyRequests;
+import org.tallystick.examples.municipality.till.CheckoutOperations.AnswerTill;
+import org.tallystick.examples.municipality.till.CheckoutOperations.AskHolder;
+import org.tallystick.examples.municipality.till.CheckoutOperations.OpenCheckout;
+import org.tallystick.examples.municipality.till.CheckoutOperations.ScanCards;
+import org.tallystick.examples.municipality.till.CheckoutOperations.Stage;
+import org.tallystick.examples.municipality.till.CheckoutOperations.TillQuestion;
+import org.tallystick.examples.municipality.till.CheckoutOperations.WatchCheckout;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
@@ -87,8 +98,11 @@ class AccessFollowUpTest {
     /** The BSNs about whose authority the register fails to respond. */
     private final Set<String> faulty = ConcurrentHashMap.newKeySet();
 
+    private final AtomicInteger queries = new AtomicInteger();
+
     private final HarnessTown town = new HarnessTown(population -> new PopulationRegister(
                     query -> {
+                        queries.incrementAndGet();
                         String text = query.toString();
                         if (text.contains("gezag") && faulty.stream().anyMatch(text::contains)) {
                             throw new IOException("HTTP 500");
@@ -215,6 +229,70 @@ class AccessFollowUpTest {
                 .matches(letter -> letter.recipient().containsAll(List.of("Frank Bos", "Dorpsstraat 1")));
         town.rejects("NoAdultWithAccess", couponFor(Parent.SECOND));
         town.rejects("AccessNotPossible", decision(Parent.SECOND, true));
+    }
+
+    @Test
+    void aFamilysPhonesAndPaperShareOneCheckForTwoMinutes() {
+        enrolBoth();
+        AccountId hers = keyOf(Parent.FIRST);
+        AccountId his = keyOf(Parent.SECOND);
+        AccountId coupon = coupon(Parent.SECOND);
+        town.advance(Duration.ofMinutes(2));
+        long height = town.height();
+        queries.set(0);
+
+        town.call(shop, new ScanCards(List.of(coupon)));
+        town.call(shop, new ScanCards(List.of(his)));
+        seenBy(hers);
+        seenBy(his);
+
+        assertThat(queries).as("the persons, and the authority").hasValue(2);
+        assertThat(town.height()).isEqualTo(height);
+        town.advance(Duration.ofMinutes(2));
+        seenBy(his);
+        assertThat(queries).hasValue(4);
+    }
+
+    @Test
+    void aSessionFromBeforeTheLossShowsNothingAndHeIsToldOnce() {
+        enrolBoth();
+        AccountId session = town.signIn(father.bsn());
+        assertThat(seenBy(session)).containsExactly("Sam Bakker");
+        father.parentOf(sam, false);
+        town.advance(Duration.ofMinutes(2));
+
+        assertThat(seenBy(session)).isEmpty();
+
+        assertThat(noticesOfEnd()).hasSize(1);
+        assertThat(town.call(town.signIn(mother.bsn()), new MyLookups()))
+                .allMatch(lookup -> lookup.at().isBefore(town.now().minus(Duration.ofMinutes(2))));
+        assertThat(noticesOfEnd()).hasSize(1);
+    }
+
+    @Test
+    void aPaymentRequestThatHeKeepsOpenEndsWithHisAuthority() {
+        enrolBoth();
+        AccountId his = keyOf(Parent.SECOND);
+        String code = town.call(his, new OpenCheckout(List.of(his))).code();
+        Quantity price = Quantity.cents(500);
+        town.call(shop, new AskHolder(code, scheme, price, Optional.empty()));
+        father.parentOf(sam, false);
+        town.advance(Duration.ofSeconds(90));
+        TillQuestion question = town.call(his, new WatchCheckout(code, Stage.SHOWING))
+                .question()
+                .orElseThrow();
+        town.advance(Duration.ofSeconds(90));
+        Pass pass = new Pass(
+                Mode.EXACT,
+                Optional.of(shop),
+                Product.ANY,
+                price,
+                question.number(),
+                town.now().plusSeconds(60));
+
+        town.call(his, new AnswerTill(code, Optional.of(town.sign(his, pass))));
+
+        assertThat(works(his)).isFalse();
     }
 
     @Test

@@ -13,12 +13,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.KitOperations.ShowOrder;
 import org.tallystick.application.Orders.Draft;
@@ -102,6 +106,7 @@ import org.tallystick.examples.municipality.requests.CostClaim.Expense;
 import org.tallystick.examples.municipality.requests.RequestOperations.ClaimView;
 import org.tallystick.examples.municipality.requests.RequestOperations.MyRequests;
 import org.tallystick.examples.municipality.requests.RequestOperations.RequestList;
+import org.tallystick.examples.municipality.till.CheckoutOperations.ScanCards;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
@@ -321,6 +326,73 @@ class FamilyChangesIT {
         his.isRejected();
     }
 
+    /** The online requests with which a parent sees or spends a credit. Each asserts that it is shut out. */
+    private enum OnlinePath {
+        BALANCE(his -> assertThat(seenBy(his.phone().client())).isEmpty()),
+        HISTORY(his -> assertThat(his.phone().client().call(new MyHistory(0)).payments())
+                .isEmpty()),
+        PHONE(his -> assertRejected(() -> till.pay(his.paying(), budget, PRICE))),
+        CARD(his -> assertRejected(() -> PaperDesk.cardSale(town, his.card(), budget, shop, Trade.TOYS, PRICE))),
+        OFFLINE_CODE(his -> assertScanIsRejected(his.paying().offlineCode(PRICE))),
+        COUPON(his ->
+                assertScanIsRejected(Wallet.couponSale(his.coupons().get(0)).pass()));
+
+        @SuppressWarnings("ImmutableEnumChecker") // the functions capture nothing
+        private final Consumer<Wallet> assertion;
+
+        OnlinePath(Consumer<Wallet> assertion) {
+            this.assertion = assertion;
+        }
+    }
+
+    private static void assertRejected(ThrowingCallable attempt) {
+        assertThatThrownBy(attempt).isInstanceOf(OperationRejectedException.class);
+    }
+
+    private static void assertScanIsRejected(Signed<Pass> pass) {
+        assertRejected(() -> till.client().call(new ScanCards(List.of(pass.signer()))));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aFatherWhoDoesNotSignInIsShutOutMinutesAfterLosingAuthority(OnlinePath first) {
+        FakePerson sam = child();
+        grantBoth();
+        Wallet his = wallet(sam, Parent.SECOND);
+        his.pays();
+
+        father.parentOf(sam, /* hasAuthority= */ false);
+        town.advance(Duration.ofMinutes(2));
+
+        first.assertion.accept(his);
+        his.isRejected();
+        assertThat(signIn(mother).call(new MyFamily()).rights())
+                .filteredOn(right -> right.scheme().equals(budget))
+                .extracting(OwnRight::free)
+                .containsExactly(Quantity.cents(28_500));
+    }
+
+    @Test
+    void anOutageOfTheRegisterKeepsAccessUntilItEnds() {
+        FakePerson sam = child();
+        grantBoth();
+        Wallet his = wallet(sam, Parent.SECOND);
+
+        town.population().setAvailable(false);
+        try {
+            father.parentOf(sam, /* hasAuthority= */ false);
+            town.advance(Duration.ofMinutes(2));
+            his.pays();
+            assertThat(seenBy(his.phone().client())).containsExactly("Sam Smit");
+        } finally {
+            town.population().setAvailable(true);
+        }
+
+        town.advance(Duration.ofMinutes(1));
+        assertThat(seenBy(his.phone().client())).isEmpty();
+        his.isRejected();
+    }
+
     @Test
     void anExPartnersIbanAndTwoCentsDoNotRedirectHerClaim() {
         FakePerson sam = child();
@@ -331,10 +403,10 @@ class FamilyChangesIT {
 
         grant(father, hisIban, cityPass, schoolCosts);
 
-        assertThat(signIn(father)
-                        .call(new MyApplications())
-                        .get(0)
-                        .decisions()
+        ApplicationClient session = signIn(father);
+        assertThat(await("the decision, which the service files after the order")
+                        .atMost(Duration.ofMinutes(1))
+                        .until(() -> session.call(new MyApplications()).get(0).decisions(), all -> !all.isEmpty())
                         .get(0)
                         .outcomes())
                 .filteredOn(outcome -> outcome.scheme().equals(schoolCosts))

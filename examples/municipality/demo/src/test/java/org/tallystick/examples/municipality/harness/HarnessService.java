@@ -24,6 +24,7 @@ import org.tallystick.application.DeviceLog;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.Interceptor;
 import org.tallystick.application.Interceptor.Invocation;
+import org.tallystick.application.JobQueue;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Notifications;
 import org.tallystick.application.Operation;
@@ -217,6 +218,15 @@ public final class HarnessService implements Definition {
     @Override
     public void every(Duration pause, Consumer<Clerk> task) {
         tasks.add(task);
+    }
+
+    /** A job runs before {@code offer} returns. */
+    @Override
+    public JobQueue jobs() {
+        return job -> {
+            job.accept(clerk());
+            return true;
+        };
     }
 
     @Override
