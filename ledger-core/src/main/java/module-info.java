@@ -80,6 +80,7 @@ module org.tallystick.core {
             org.tallystick.attachments,
             org.tallystick.cli,
             org.tallystick.gateway,
+            org.tallystick.node,
             org.tallystick.testkit;
     exports org.tallystick.internal.crypto to
             org.tallystick.anchor,

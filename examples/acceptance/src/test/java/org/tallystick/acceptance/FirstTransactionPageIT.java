@@ -120,7 +120,7 @@ class FirstTransactionPageIT extends InBrowser {
     void onAPermissionedLedgerThePrintedCommandAdmitsTheVisitor() throws Exception {
         Path home = directory.resolve("assen");
         cli(home, "init assen --listen 127.0.0.1:" + Nginx.freePort());
-        cli(home, "create --closed towns " + home.resolve("card.json") + " --out " + directory.resolve("genesis.json"));
+        cli(home, "create towns " + home.resolve("card.json") + " --out " + directory.resolve("genesis.json"));
         String address = "127.0.0.1:" + Nginx.freePort();
         try (ChildJvm node = ChildJvm.command(TallystickCli.class)
                 .arguments("-d", home, "run")

@@ -53,7 +53,7 @@ class HelmChartIT {
         Path genesis = directory.resolve("genesis.json");
         JsonNode created = new ObjectMapper()
                 .readTree(tallystick(
-                        "-d " + home + " create --closed towns " + home + "/card.json --json --out " + genesis));
+                        "-d " + home + " create towns " + home + "/card.json --json --out " + genesis));
         tallystick("-d " + home + " join " + genesis + " " + created.get("id").asText());
         cluster.shell(home, DeployGuide.newCertificate("DNS:ledger.assen.example"));
         return home;

@@ -62,7 +62,11 @@ interface GovernanceGoal {
             List<Call<?>> calls = new ArrayList<>();
             for (MemberCard card : cards) {
                 if (!config.validators().validators().contains(card.validator())) {
-                    calls.addAll(admissionOf(card, ledger));
+                    List<Call<?>> admission = admissionOf(card, ledger);
+                    if (calls.size() + admission.size() >= Proposal.MAX_CALLS) {
+                        break; // the next proposal adds the others
+                    }
+                    calls.addAll(admission);
                     calls.add(new Change.AddValidator(card.validator()));
                 }
             }
@@ -84,7 +88,7 @@ interface GovernanceGoal {
                         .join()
                         .isEmpty();
         if (isNew) {
-            return card.admission();
+            return card.admission(ledger);
         }
         requireMember(ledger, validator.name(), () -> members.organisationOf(validator.node()));
         return List.of();

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Contract;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.codec.JsonText;
@@ -19,6 +20,7 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingsFile;
+import org.tallystick.node.internal.DefaultLedger;
 import org.tallystick.node.internal.MemberCard;
 import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.spi.storage.StorageException;
@@ -93,11 +95,11 @@ final class NodeDirectory implements AutoCloseable {
         } else if (Files.exists(genesisFile())) {
             cardOrNewKeys(name);
         } else {
-            Genesis.Builder genesis = settings.genesisBuilderWithApplication(network, contracts);
+            Genesis.Builder genesis = DefaultLedger.builder(settings, network, BftEngine.NAME, contracts);
             MemberCard card = cardOrNewKeys(name);
             genesis.validator(card.validator()).governance(Governance.byMajority(List.of(card.governor())));
             customizer.accept(genesis);
-            GenesisFile.save(genesisFile(), genesis.build());
+            GenesisFile.save(genesisFile(), DefaultLedger.build(genesis));
         }
     }
 

@@ -52,7 +52,7 @@ import org.tallystick.proof.VerificationResult;
  * }
  * }</pre>
  *
- * <p>A new ledger has this node as its only validator, and {@link #account()} as its only governor. It can later
+ * <p>A new ledger has this node as its only validator and member, and {@link #account()} as its only governor. It can later
  * {@linkplain #release release contracts} and {@linkplain #addValidators gain validators}. The directory is that of a standalone
  * node, so the CLI can use it.
  *
@@ -152,7 +152,8 @@ public final class Tallystick implements Ledger {
      * Makes other nodes validators, all at once. Each must have {@linkplain TallystickBuilder#join joined}, or do so later. From then
      * on, calls become final only while more than two thirds of the validators run: four tolerate one failure, fewer tolerate none.
      * This node's listen address and peers are stored in the directory, so that later starts keep them. On a ledger with
-     * members, the same proposal admits each new organisation with its node and account.
+     * members, the same proposal admits each new organisation with its node and account, which becomes its gatekeeper. A
+     * proposal has room for six new organisations, and further ones follow in the next.
      *
      * @param cards a copy of each node's {@link #card()}, transferred over a secure channel
      * @return completes when all of them have caught up and vote. Fails with {@link LedgerException} if the account is not a

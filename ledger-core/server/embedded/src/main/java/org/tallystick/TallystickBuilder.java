@@ -170,7 +170,7 @@ public final class TallystickBuilder {
     }
 
     /**
-     * Amends the genesis, for example with a time zone or {@link Genesis.Builder#closedNetwork()}. Called only when the ledger is
+     * Amends the genesis, for example with a time zone or {@link Genesis.Builder#openNetwork()}. Called only when the ledger is
      * created, after its validator, governor and contracts are set. Several customizers run in order.
      */
     public TallystickBuilder genesis(Consumer<Genesis.Builder> customizer) {

@@ -9,6 +9,7 @@ import static org.tallystick.CounterBuilds.count;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,10 +20,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.AccountClient;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Health;
 import org.tallystick.contract.Contract;
-import org.tallystick.model.Genesis;
+import org.tallystick.contract.governance.Change;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /** A ledger that began with one statement gains validators and governors, on real sockets and disks. */
@@ -101,11 +109,50 @@ class GrowthIT {
     }
 
     @Test
+    void eachNewMemberAdmitsItsOwnKeysAndTheFounderCanBeRemoved() {
+        Tallystick founder = track(Tallystick.builder(temporary.resolve("assen")).name("assen").listen(ANY_PORT).open());
+        List<Tallystick> others = Stream.of("breda", "cuijk", "delft")
+                .map(name -> join(Tallystick.builder(temporary.resolve(name)).name(name), founder))
+                .toList();
+        Path[] cards = others.stream().map(Tallystick::card).toArray(Path[]::new);
+        founder.addValidators(cards).join();
+        founder.addGovernors(cards).join();
+        Tallystick breda = others.get(0);
+        await().atMost(TIMEOUT).until(() -> nodes.stream().allMatch(node -> node.config().equals(founder.config())));
+
+        PrivateKey everywhere = PrivateKey.generate(new SecureRandom());
+        nodes.stream().map(node -> issue(node.account(everywhere))).toList().forEach(CompletableFuture::join);
+        AccountClient clerk = breda.account(PrivateKey.generate(new SecureRandom()));
+        issue(clerk).join();
+        assertThat(breda.query(new MembersContract.OrganisationOf(clerk.id())).join()).contains("breda");
+
+        Proposal removal = breda.governance()
+                .proposal(
+                        new Change.RemoveValidator(founder.config().validators().validators().stream()
+                                .filter(validator -> validator.name().equals("assen"))
+                                .findFirst()
+                                .orElseThrow()
+                                .key()),
+                        new Change.RemoveGovernor(founder.account().id()),
+                        new MembersContract.RemoveOrganisation("assen"));
+        Hash id = breda.account().call(new GovernanceContract.Propose(removal)).join().value();
+        for (Tallystick voter : others.subList(1, 3)) {
+            voter.account().call(new GovernanceContract.Approve(breda.account().id(), id)).join();
+        }
+        await().atMost(TIMEOUT).until(() -> breda.config().validators().size() == 3);
+        assertThatThrownBy(issue(breda.account(founder.accountKey()))::join).hasMessageContaining("have removed it");
+        issue(clerk).join();
+    }
+
+    private static CompletableFuture<?> issue(AccountClient account) {
+        return account.call(new TokenContract.Issue("EUR", account.id(), Amount.of(1)));
+    }
+
+    @Test
     void aClosedNetworkAdmitsANewValidatorButNoneThatClaimsAMembersName() throws Exception {
         Contract<?> counter = builds.counter(1, 1);
         Tallystick first = track(node("first", counter)
                 .name("assen")
-                .genesis(Genesis.Builder::closedNetwork)
                 .listen(ANY_PORT)
                 .open());
         Tallystick impostor = join(node("impostor", counter).name("assen"), first);

@@ -32,6 +32,7 @@ import org.tallystick.internal.lifecycle.HostEnvironment;
 import org.tallystick.internal.node.CodePolicy;
 import org.tallystick.internal.node.DueCallKeeper;
 import org.tallystick.internal.node.FileWatermarkStore;
+import org.tallystick.internal.node.GatekeeperAccounts;
 import org.tallystick.internal.node.NodeConfig;
 import org.tallystick.internal.node.NodeSupervisor;
 import org.tallystick.internal.node.WatermarkConfig;
@@ -73,6 +74,7 @@ public final class LedgerBuilder {
     private final Set<String> custodianFor = new HashSet<>();
     private final Set<String> declaredLosses = new HashSet<>();
     private Duration auditInterval = Duration.ofDays(1);
+    private final List<Function<Ledger, AccountClient>> gatekeepers = new ArrayList<>();
     private Optional<Function<Ledger, AccountClient>> keeperAccount = Optional.empty();
     private BiFunction<LedgerClient, AccountClient, AccountClient> accountDecorator = (ledger, account) -> account;
     private final Set<Hash> acceptedCode = new HashSet<>();
@@ -184,6 +186,18 @@ public final class LedgerBuilder {
      */
     public LedgerBuilder governor(AccountId account) {
         governor = Optional.of(account);
+        return this;
+    }
+
+    /**
+     * Adds an account with which this node admits the keys passed to {@link Ledger#account}, at their first write. Applies to a
+     * ledger with members, from protocol 3. The node uses the first account that is the gatekeeper of its own organisation,
+     * starting with the account of the node key.
+     *
+     * @param account supplies the account, as in {@code ledger -> ledger.account(key)}; invoked when needed, and may block
+     */
+    public LedgerBuilder gatekeeper(Function<Ledger, AccountClient> account) {
+        gatekeepers.add(Objects.requireNonNull(account, "account"));
         return this;
     }
 
@@ -456,6 +470,7 @@ public final class LedgerBuilder {
         require(engine, "engine");
 
         List<LedgerService> allServices = new ArrayList<>(services);
+        allServices.add(new GatekeeperAccounts(identity.nodeKey(), gatekeepers));
         keeperAccount.ifPresent(account -> allServices.add(new DueCallKeeper(account, KEEPER_POLL_INTERVAL)));
         WatermarkConfig watermarks = new WatermarkConfig(
                 watermarkStore.orElseGet(() -> WatermarkConfig.defaultStore(identity, storage)),

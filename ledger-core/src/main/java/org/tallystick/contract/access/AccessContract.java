@@ -365,6 +365,13 @@ public final class AccessContract extends RecordContract {
         return Duration.ofMillis(stops(state, contract.name()).millisUntil(now));
     }
 
+    /** Writes a member's role into the initial state. */
+    @Experimental
+    public void initialize(CallContext context, Holder holder) {
+        bases.put(context, holder, new RoleBasis(holder.account(), 0));
+        holders.put(context, holder, Terms.UNLIMITED);
+    }
+
     private void grant(CallContext context, Holder holder, Terms terms, boolean asGuest) throws ContractRevert {
         boolean isGuestStopper = asGuest && holder.role().equals(STOPPER);
         require(!isGuestStopper, new NotOfOrganisation(holder.account(), holder.scope()));

@@ -238,7 +238,7 @@ public final class MembersContract extends RecordContract {
     final StateValue<Quota> defaultQuota = value("defaultQuota", Quota.class);
 
     /** The organisation number chosen by each account. The choice expires when that organisation is removed. */
-    private final StateMap<AccountId, Long> choices = unorderedTable("choices", AccountId.class, Long.class);
+    final StateMap<AccountId, Long> choices = unorderedTable("choices", AccountId.class, Long.class);
 
     /** Creates the contract. Instances are stateless. */
     public MembersContract() {
@@ -417,7 +417,7 @@ public final class MembersContract extends RecordContract {
         }
         requireNoOtherOwner(before.organisation(), name);
         if (before.organisation().isEmpty() && !byGovernors(context)) {
-            requireNoOtherOwner(choices.get(context, account).flatMap(number -> names.get(context, number)), name);
+            requireNoOtherOwner(MembersState.choiceOf(context, account), name);
         }
         if (findGovernor(account, context).isPresent() && before.organisation().isEmpty()) {
             requireGatekeeper(context, SystemContext.GLOBAL_SCOPE); // same rule as for a validator's node

@@ -8,15 +8,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Membership;
 import org.tallystick.contract.StateReader;
 import org.tallystick.internal.contract.ActionTracker;
+import org.tallystick.internal.contract.ProtocolRule;
 import org.tallystick.internal.text.Names;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
@@ -42,7 +45,8 @@ public final class MembersState {
 
     /**
      * Builds the contract's genesis state. Each validator gets an organisation of the same name, which also includes the
-     * governor of that name. All other nodes, governors and accounts belong to the organisation with the empty name.
+     * governor of that name, and its {@linkplain #initialGatekeepers gatekeeper}. All other nodes, governors and accounts belong
+     * to the organisation with the empty name.
      */
     public static Map<Bytes, Bytes> of(Genesis genesis) {
         Directory initialMembers = directoryOf(genesis);
@@ -59,7 +63,31 @@ public final class MembersState {
                     .orElse(NUMBER_OF_UNNAMED);
             admit(governor.account(), number, state);
         }
+        initialGatekeepers(genesis)
+                .forEach((name, account) ->
+                        admit(account, initialMembers.find(name).orElseThrow().number(), state));
         return state;
+    }
+
+    /**
+     * Returns the gatekeeper of each validator's organisation: the governor of that name, or else the account of its node key.
+     * Empty before protocol 3. The organisation with the empty name has none, since its scope would be global.
+     */
+    public static Map<String, AccountId> initialGatekeepers(Genesis genesis) {
+        Map<String, AccountId> gatekeepers = new TreeMap<>();
+        if (genesis.lists(MembersContract.ID) && ProtocolRule.OWN_GATEKEEPERS.appliesTo(genesis.parameters())) {
+            Governance governance = genesis.governance().orElseThrow();
+            for (Validator validator : genesis.validators().validators()) {
+                AccountId ofNode = AccountCodec.idOf(validator.node().key());
+                governance.governors().stream()
+                        .filter(governor -> governor.name().equals(validator.name()))
+                        .map(Governor::account)
+                        .findFirst()
+                        .or(() -> Optional.of(ofNode).filter(id -> governance.find(id).isEmpty()))
+                        .ifPresent(account -> gatekeepers.put(validator.name(), account));
+            }
+        }
+        return gatekeepers;
     }
 
     private static Directory directoryOf(Genesis genesis) {
@@ -97,6 +125,11 @@ public final class MembersState {
         boolean removedWithOrganisation = number.isPresent() && organisation.isEmpty();
         long counted = TABLES.removals.get(state, account).orElse(0L);
         return new Membership(organisation, removedWithOrganisation ? counted + 1 : counted);
+    }
+
+    /** Returns the organisation that an account has chosen, if that is still a member. */
+    public static Optional<String> choiceOf(StateReader state, AccountId account) {
+        return TABLES.choices.get(state, account).flatMap(number -> TABLES.names.get(state, number));
     }
 
     /**

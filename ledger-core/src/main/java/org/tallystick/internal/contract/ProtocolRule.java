@@ -17,6 +17,9 @@ public enum ProtocolRule {
     /** The members contract records the organisations that an account has left. */
     FORMER_ORGANISATIONS(3),
 
+    /** Each organisation starts with a gatekeeper, with which its node admits the keys of its application. */
+    OWN_GATEKEEPERS(3),
+
     /** Replacing an allowance needs the expected one. */
     EXPECTED_ALLOWANCES(3),
 

@@ -44,6 +44,7 @@ import org.tallystick.spi.consensus.EvidenceVerifier;
 public final class BuiltInContracts {
     private static final SystemContract<AccessContract> ACCESS = SystemContract.named(
                     "access", AccessContract.class, AccessContract::new)
+            .genesisState(InitialStates::access)
             .rules(new AccessCallRules())
             .build();
 

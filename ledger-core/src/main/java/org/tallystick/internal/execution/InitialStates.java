@@ -5,7 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.tallystick.codec.StateKeys;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.fees.FeesContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
@@ -80,31 +83,38 @@ final class InitialStates {
                 Optional.of(BuiltInContracts.fees().tariff().encode(first)));
     }
 
-    /** The tables have indexes, so the contract writes them as in a call. */
+    static Map<HashedKey, Optional<Bytes>> access(Genesis genesis) {
+        Map<String, AccountId> gatekeepers = MembersState.initialGatekeepers(genesis);
+        if (gatekeepers.isEmpty() || !genesis.lists(AccessContract.ID)) {
+            return Map.of();
+        }
+        return writtenBy(
+                AccessContract.ID,
+                genesis,
+                context -> gatekeepers.forEach((organisation, account) -> BuiltInContracts.access()
+                        .initialize(context, new AccessContract.Holder(MembersContract.GATEKEEPER, account, organisation))));
+    }
+
     static Map<HashedKey, Optional<Bytes>> staking(Genesis genesis) {
         if (genesis.staking().isEmpty()) {
             return Map.of();
         }
-        Transaction none = Transaction.builder(Hash.ZERO, StakingContract.ACCOUNT)
+        return writtenBy(StakingContract.ID, genesis, context -> BuiltInContracts.staking().initialize(genesis, context));
+    }
+
+    /** For tables with indexes, which the contract writes as in a call. */
+    private static Map<HashedKey, Optional<Bytes>> writtenBy(
+            ContractId contract, Genesis genesis, Consumer<CallContext> writer) {
+        Transaction none = Transaction.builder(Hash.ZERO, contract.account())
                 .laneAndSequence(0, 0)
                 .validUntil(Instant.EPOCH)
-                .call(StakingContract.ID, Bytes.EMPTY)
+                .call(contract, Bytes.EMPTY)
                 .build();
         StateOverlay state = new StateOverlay(key -> null);
         ResourceMeter unlimited = new ResourceMeter(Long.MAX_VALUE);
         BlockState noParent = null; // the contract reads only its own state and the time
-        BuiltInContracts.staking()
-                .initialize(
-                        genesis,
-                        new ContractCallContext(
-                                ContractSet.NONE,
-                                Hash.ZERO,
-                                none,
-                                noParent,
-                                genesis.timestamp(),
-                                state,
-                                unlimited,
-                                new StateKeys.Hasher()));
+        writer.accept(new ContractCallContext(
+                ContractSet.NONE, Hash.ZERO, none, noParent, genesis.timestamp(), state, unlimited, new StateKeys.Hasher()));
         return state.changes();
     }
 

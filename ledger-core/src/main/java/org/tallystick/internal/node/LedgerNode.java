@@ -77,7 +77,7 @@ final class LedgerNode implements Ledger {
         this.chain = new NodeChain(supervisor);
         this.governance = new NodeGovernance(this, supervisor);
         this.operations = new NodeOperations(this, supervisor);
-        this.signing = new NodeSigningBackend(this, () -> parts().clock());
+        this.signing = new NodeSigningBackend(this, () -> parts().clock(), new AutomaticAdmission(this, supervisor));
         this.lanes = new AccountLanes(signing, supervisor.retryDelays());
     }
 

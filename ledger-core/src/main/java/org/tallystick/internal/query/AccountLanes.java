@@ -311,6 +311,14 @@ public final class AccountLanes {
         assign(slot.account);
     }
 
+    /** Releases the lane of a signed transaction that will not be sent. */
+    void abandon(Transaction body) {
+        Slot slot = slotOf(body);
+        if (slot != null && slot.validUntil == body.validUntil()) {
+            release(slot);
+        }
+    }
+
     /** Signs a transaction. If it is {@link LocallySigned}, it is remembered for as long as its lane is held. */
     SignedTransaction sign(Transaction body, List<Signer> signers) {
         LocallySigned signed = LocallySigned.sign(body, signers).orElse(null);

@@ -123,6 +123,7 @@ public record SigningAccountClient(
     public <R> CompletableFuture<CallOutcome<R>> callForOutcome(Call<R> call) {
         ContractCodecs codecs = ResolvedCodecs.of(List.of(call), backend.codecs());
         return afterDeposits(List.of(call), () -> callForOutcome(contractOf(call), encode(call)))
+                .exceptionally(SigningAccountClient::resultOf)
                 .thenApply(result -> new CallOutcome<>(result, call, codecs));
     }
 
@@ -197,6 +198,21 @@ public record SigningAccountClient(
     /** Signs calls with consecutive sequence numbers. On a ledger with fees there must be only one. */
     CompletableFuture<List<SignedTransaction>> signInOneLane(
             List<? extends Call<?>> calls, long validUntil, Optional<LanePin> pin) {
+        return signAll(calls, validUntil, pin)
+                .thenCompose(signed -> admitSender(signed.get(0)).thenApply(admitted -> signed));
+    }
+
+    /** Admits the account if this is its first write. The transaction keeps its lane meanwhile, and frees it on a failure. */
+    private CompletableFuture<Void> admitSender(SignedTransaction signed) {
+        return backend.admission().beforeSending(signed, signers).whenComplete((admitted, failure) -> {
+            if (failure != null) {
+                lanes.abandon(signed.body());
+            }
+        });
+    }
+
+    private CompletableFuture<List<SignedTransaction>> signAll(
+            List<? extends Call<?>> calls, long validUntil, Optional<LanePin> pin) {
         if (calls.size() == 1) {
             return sign(contractOf(calls.get(0)), encode(calls.get(0)), validUntil, pin)
                     .thenApply(List::of);
@@ -255,25 +271,30 @@ public record SigningAccountClient(
         if (attached.isEmpty()) {
             return send.get();
         }
-        return CompletableFuture.allOf(attached.stream()
+        return backend.admission().beforeDeposit(id, signers, lanes.validUntil(validity)).thenCompose(admitted -> CompletableFuture.allOf(attached.stream()
                         .map(attachment -> backend.deposit(id, attachment))
-                        .toArray(CompletableFuture<?>[]::new))
+                        .toArray(CompletableFuture<?>[]::new)))
                 .thenCompose(deposited -> send.get());
     }
 
     @Override
     public CompletableFuture<SubmitResult> callForOutcome(ContractId contract, Bytes call) {
-        return call(contract, call, lanes.validUntil(validity)).exceptionally(fault -> {
-            if (fault.getCause() instanceof SubmitException rejected) {
-                return rejected.result();
-            }
-            throw new CompletionException(fault.getCause());
-        });
+        return call(contract, call, lanes.validUntil(validity)).exceptionally(SigningAccountClient::resultOf);
+    }
+
+    /** A call that was rejected before it was sent has an outcome too. */
+    private static SubmitResult resultOf(Throwable fault) {
+        if (fault.getCause() instanceof SubmitException rejected) {
+            return rejected.result();
+        }
+        throw new CompletionException(fault.getCause());
     }
 
     @Override
     public CompletableFuture<SignedTransaction> signTransaction(ContractId contract, Bytes call) {
-        return sign(contract, call, lanes.validUntil(validity), Optional.empty());
+        // It may be submitted anywhere, so its sender is admitted now. If this node cannot do that, another gatekeeper may.
+        return sign(contract, call, lanes.validUntil(validity), Optional.empty())
+                .thenCompose(signed -> backend.admission().beforeSending(signed, signers).handle((admitted, failure) -> signed));
     }
 
     private CompletableFuture<SignedTransaction> sign(
@@ -320,7 +341,8 @@ public record SigningAccountClient(
 
     private CompletableFuture<SubmitResult> call(ContractId contract, Bytes call, long validUntil) {
         return sign(contract, call, validUntil, Optional.empty())
-                .thenCompose(signed -> lanes.submit(signed)
+                .thenCompose(signed -> admitSender(signed)
+                        .thenCompose(admitted -> lanes.submit(signed))
                         .thenCompose(result -> needsResigning(signed.body(), result)
                                 .thenCompose(another -> another && lanes.now() <= validUntil
                                         ? call(contract, call, validUntil)

@@ -46,6 +46,11 @@ public interface SigningBackend {
 
     CompletableFuture<Optional<Fee.Quote>> quote(AccountId sender, ContractId contract, Bytes call);
 
+    /** Returns what admits a new sender. Only an embedded node does that by itself. */
+    default SenderAdmission admission() {
+        return SenderAdmission.NONE;
+    }
+
     CompletableFuture<Void> deposit(AccountId sender, Attachment<?> attachment);
 
     /**

@@ -17,6 +17,7 @@ import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
+import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
@@ -55,7 +56,7 @@ final class HarnessMembers {
     }
 
     private static Genesis defaultGenesis() {
-        Genesis.Builder builder = Genesis.builder("bench", "none", Instant.EPOCH);
+        Genesis.Builder builder = Genesis.builder("bench", "none", Instant.EPOCH).protocol(Parameters.MAX_PROTOCOL);
         Stream.of(ContractTestHarness.ORGANISATION, "second member", "third member", "fourth member")
                 .map(HarnessMembers::validator)
                 .forEach(builder::validator);

@@ -296,6 +296,7 @@ final class DevnetDirectory implements AutoCloseable {
             addresses.put(NODE_PREFIX + number, LOOPBACK + ports.reserve());
         }
         List<NodeId> spareNodes = IntStream.rangeClosed(validators + 1, MAX_NODES)
+                .filter(number -> !engine.supportsReconfiguration()) // otherwise the governors admit each new node
                 .mapToObj(number ->
                         new NodeId(derivedKey(passphrase, NODE_PREFIX + number).publicKey()))
                 .toList();
@@ -339,7 +340,7 @@ final class DevnetDirectory implements AutoCloseable {
                 keys.node(), keys.voting(), derivedKey(passphrase, node + " account"), keys.recovery());
     }
 
-    /** Derived, so that the genesis can admit the nodes that are added later. */
+    /** Derived, so that a genesis without governors can admit the nodes that are added later. */
     private static PrivateKey derivedKey(String passphrase, String label) {
         return PrivateKey.fromSeed(
                 Sha256.hash(Bytes.utf8(passphrase + " " + label)).toArray());

@@ -46,6 +46,7 @@ import org.tallystick.node.NodeApplication;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingsFile;
+import org.tallystick.node.internal.DefaultLedger;
 import org.tallystick.node.internal.MemberCard;
 import org.tallystick.node.internal.setup.SettingsTemplate;
 import org.tallystick.signers.DeviceSigner;
@@ -219,8 +220,8 @@ final class NetworkSetupCommands {
         @CommandLine.Mixin
         private EnginePluginOption engineJars;
 
-        @Option(names = "--closed", description = "Let only admitted accounts make calls.")
-        private boolean closed;
+        @CommandLine.Mixin
+    private OpenNetworkOption openNetwork;
 
         @Option(
                 names = "--out",
@@ -234,7 +235,7 @@ final class NetworkSetupCommands {
             engineJars.applyTo(program);
             NodeSettings settings = program.settings();
             ConsensusEngine chosen = chosenEngine(settings.engines());
-            Genesis.Builder builder = settings.genesisBuilderWithApplication(network, engine, List.of());
+            Genesis.Builder builder = DefaultLedger.builder(settings, network, engine, List.of());
             jarOptions.packageAll(jars).stream().map(ContractRef::of).forEach(builder::contract);
             List<MemberCard> cards = new ArrayList<>();
             for (Path file : files) {
@@ -244,16 +245,14 @@ final class NetworkSetupCommands {
             }
             Optional<Economy> economy = economyOptions.of(cards);
             economy.ifPresent(builder::economy);
-            if (closed) {
-                builder.closedNetwork();
-            }
+            openNetwork.applyTo(builder);
             if (chosen.supportsReconfiguration()) {
                 builder.governance(governanceOf(cards));
-            } else if (closed || economy.isPresent() || threshold != null) {
-                throw Exit.USAGE.because("a ledger with the engine " + engine + " has no governors; leave out --closed,"
+            } else if (economy.isPresent() || threshold != null) {
+                throw Exit.USAGE.because("a ledger with the engine " + engine + " has no governors; leave out"
                         + " --threshold and the options for fees and stake");
             }
-            Genesis genesis = builder.parameters(withTimeZone(timeZone)).build();
+            Genesis genesis = DefaultLedger.build(builder.parameters(withTimeZone(timeZone)));
             chosen.require(genesis.validators(), genesis.parameters());
             GenesisFile.Content content = new GenesisFile.Content(
                     genesis,
@@ -271,7 +270,7 @@ final class NetworkSetupCommands {
                     : notJoined(settings, genesis, "There is no node here, so none has joined.");
             Hash id = GenesisCodec.chainId(genesis);
             String next = "\nSend " + out + " to all members, and confirm its chain id over a separate channel:\n" + id;
-            return new Reply(Exit.OK, reply.text() + warningIfOpen(genesis) + next, reply.json()).with("id", id);
+            return new Reply(Exit.OK, reply.text() + next, reply.json()).with("id", id);
         }
 
         private Governance governanceOf(List<MemberCard> cards) {
@@ -487,15 +486,5 @@ final class NetworkSetupCommands {
             AtomicFiles.createOwnerOnly(
                     exported, Bytes.utf8(key.toPem(SecretAccess.granted())).toArray(), JdkProvider.random());
         }
-    }
-
-    /** Membership cannot be added to a ledger later, so its creator is told while the file can still be replaced. */
-    static String warningIfOpen(Genesis genesis) {
-        boolean isOpen =
-                !genesis.lists(Genesis.MEMBERS_CONTRACT) && genesis.economy().isEmpty();
-        return isOpen && genesis.governance().isPresent()
-                ? "\nWarning: any account may write, without a quota, and that cannot be changed later."
-                        + " To let only admitted accounts write, start again with --closed."
-                : "";
     }
 }

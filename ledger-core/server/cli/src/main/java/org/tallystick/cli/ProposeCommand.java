@@ -397,7 +397,7 @@ final class ProposeCommand implements Remote {
         AccountId account = card.governor().account();
         requireNoOtherOwner("node", ownerOf(node, ledger), name, ADMISSION_OVERRIDE_HINT);
         requireNoOtherOwner("account", ownerOf(account, ledger), name, ADMISSION_OVERRIDE_HINT);
-        return card.admission();
+        return card.admission(ledger);
     }
 
     /** Governors see the name on the card, so a member must not gain an extra seat under a different name. */

@@ -126,7 +126,7 @@ final class RunningDevnet implements CommandTarget, AutoCloseable {
         }
     }
 
-    /** Funds the accounts of a new network; a later start stores its time. */
+    /** Funds and admits the accounts of a new network; a later start stores its time. */
     private List<String> firstTransaction(String node) throws IOException, InterruptedException {
         boolean isFunded = nodes.execute(node, List.of("query", "token", "AssetOf", "asset=" + asset()))
                         .get("value")
@@ -141,6 +141,11 @@ final class RunningDevnet implements CommandTarget, AutoCloseable {
         for (String holder : holders) {
             words.add(words.isEmpty() ? "call" : "+");
             words.addAll(List.of("token", "Issue", "symbol=" + SYMBOL, "to=" + holder, "amount=" + BALANCE));
+        }
+        if (genesis().lists(Genesis.MEMBERS_CONTRACT)) { // so that they can also write through a gateway
+            for (String account : DevnetDirectory.ACCOUNTS) {
+                words.addAll(List.of("+", "members", "AdmitAccount", "organisation=" + issuer(), "account=" + account));
+            }
         }
         words.addAll(List.of("--key", directory.accountKeyFile(issuer()).toString()));
         return words;
@@ -312,16 +317,20 @@ final class RunningDevnet implements CommandTarget, AutoCloseable {
     }
 
     Reply add(boolean isValidator) throws IOException, InterruptedException {
+        boolean hasMembers = genesis().lists(Genesis.MEMBERS_CONTRACT);
         if (isValidator && genesis().governance().isEmpty()) {
             throw Exit.USAGE.because(
                     "the engine " + genesis().engine() + " cannot change its validators; leave out --validator");
-        } else if (isValidator && !canFinalise()) {
+        } else if ((isValidator || hasMembers) && !canFinalise()) {
             Optional<String> obstacle = awaitReadiness();
             if (obstacle.isPresent()) {
                 throw Exit.NOT_READY.because("no node was added, since the governors cannot decide. " + obstacle.get());
             }
         }
         String node = directory.addNode();
+        if (hasMembers) {
+            decide(List.of("admit", directory.cardFile(node).toString()), List.of());
+        }
         Reply started = start(List.of(node), Optional.empty());
         if (!isValidator) {
             return started;

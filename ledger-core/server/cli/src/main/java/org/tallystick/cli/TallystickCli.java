@@ -344,6 +344,10 @@ public final class TallystickCli {
     }
 
     private static String suggestion(CommandLine.ParameterException error) {
+        if (error instanceof CommandLine.UnmatchedArgumentException unknown
+                && unknown.getUnmatched().contains("--closed")) {
+            return ". A new ledger with governors is closed unless you pass --open, so leave out --closed;";
+        }
         List<String> names = error instanceof CommandLine.UnmatchedArgumentException unknown
                 ? CommandCatalog.suggestionsFor(unknown)
                 : List.of();

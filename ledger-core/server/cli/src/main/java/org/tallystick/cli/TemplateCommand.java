@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.tallystick.cli.TallystickCli.Local;
 import org.tallystick.cli.TallystickCli.Reply;
+import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Amount;
 import org.tallystick.model.ContractRef;
@@ -21,6 +22,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.node.LedgerTemplate;
 import org.tallystick.node.LedgerTemplate.Member;
 import org.tallystick.node.LedgerTemplate.Role;
+import org.tallystick.node.internal.DefaultLedger;
 import org.tallystick.node.internal.MemberCard;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -72,8 +74,8 @@ final class TemplateCommand implements Local {
     @CommandLine.Mixin
     private JarOptions jarOptions;
 
-    @Option(names = "--closed", description = "Let only admitted accounts make calls.")
-    private boolean closed;
+    @CommandLine.Mixin
+    private OpenNetworkOption openNetwork;
 
     @Override
     public Reply run(TallystickCli program) throws IOException {
@@ -89,7 +91,7 @@ final class TemplateCommand implements Local {
                 new ArrayList<>(roles.stream().map(TemplateCommand::role).toList());
         Genesis model;
         if (extend) {
-            if (timeZone != null || heartbeat != null || !jars.isEmpty() || closed) {
+            if (timeZone != null || heartbeat != null || !jars.isEmpty() || openNetwork.isGiven()) {
                 throw Exit.USAGE.because("--extend adds members and roles; for other rules write a new template");
             }
             LedgerTemplate before = LedgerTemplate.load(file);
@@ -103,19 +105,19 @@ final class TemplateCommand implements Local {
         }
         new LedgerTemplate(model, members, allRoles).save(file);
         Hash hash = Sha256.hash(Files.readAllBytes(file));
-        return Reply.ok("Members: " + members.size() + "." + NetworkSetupCommands.warningIfOpen(model) + "\nSend "
+        return Reply.ok("Members: " + members.size() + ".\nSend "
                         + file + " to all members, and confirm its SHA-256 over a separate channel:\n" + hash)
                 .with("sha256", hash);
     }
 
     private Genesis model(TallystickCli program, Member any) throws IOException {
-        Genesis.Builder model = program.settings().genesisBuilderWithApplication("template", List.of());
+        Genesis.Builder model = DefaultLedger.builder(program.settings(), "template", BftEngine.NAME, List.of());
         jarOptions.packageAll(jars).stream().map(ContractRef::of).forEach(model::contract);
-        return (closed ? model.closedNetwork() : model)
+        openNetwork.applyTo(model);
+        return DefaultLedger.build(model
                 .parameters(parameters())
                 .validator(any.validator())
-                .governance(Governance.byMajority(List.of(any.governor())))
-                .build();
+                .governance(Governance.byMajority(List.of(any.governor()))));
     }
 
     private org.tallystick.model.Parameters parameters() {

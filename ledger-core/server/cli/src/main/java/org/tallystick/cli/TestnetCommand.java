@@ -53,8 +53,8 @@ final class TestnetCommand implements Local {
     @Mixin
     private EnginePluginOption engineJars;
 
-    @Option(names = "--closed", description = "Let only admitted accounts make calls. Default: any account.")
-    private boolean closed;
+    @Mixin
+    private OpenNetworkOption openNetwork;
 
     @Option(
             names = "--jar",
@@ -132,11 +132,7 @@ final class TestnetCommand implements Local {
 
     private TestNetworkWriter newWriter(ConsensusEngine chosen) throws IOException {
         TestNetworkWriter writer = new TestNetworkWriter(directory, name).engine(chosen, engineJars.jars());
-        if (closed && !chosen.supportsReconfiguration()) {
-            throw Exit.USAGE.because("--closed needs governors, which " + engine + " lacks; use --engine bft");
-        } else if (closed) {
-            writer.genesis(Genesis.Builder::closedNetwork);
-        }
+        writer.genesis(openNetwork::applyTo);
         List<ContractCode> contracts = jarOptions.packageAll(jars);
         return writer.genesis(genesis -> contracts.forEach(code -> genesis.contract(ContractRef.of(code))));
     }

@@ -47,7 +47,7 @@ class AddValidatorIT extends Terminal {
             ok(name, "init " + name + " --address " + freeAddress());
         }
         chainId = member(
-                "id", names[0], "create --closed towns " + String.join("/card.json ", names) + "/card.json" + options);
+                "id", names[0], "create towns " + String.join("/card.json ", names) + "/card.json" + options);
         for (String name : names) {
             ok(name, "join genesis.json " + chainId);
             run(name);

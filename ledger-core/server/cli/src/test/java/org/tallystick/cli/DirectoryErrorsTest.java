@@ -56,7 +56,7 @@ class DirectoryErrorsTest extends Terminal {
     @Test
     void peersFromTheLinesOfAFileStayOneSetting() throws Exception {
         ok("a", "init a");
-        String id = member("id", "a", "create --closed towns a/card.json");
+        String id = member("id", "a", "create towns a/card.json");
 
         ok("a", "join genesis.json " + id + " --peers breda.example:30303\ncuijk.example:30303");
 
@@ -69,7 +69,7 @@ class DirectoryErrorsTest extends Terminal {
     @Test
     void joinWritesThePeersNextToTheirPlaceholder() throws Exception {
         ok("a", "init a");
-        String id = member("id", "a", "create --closed towns a/card.json");
+        String id = member("id", "a", "create towns a/card.json");
 
         ok("a", "join genesis.json " + id + " --peers breda.example:30303");
 

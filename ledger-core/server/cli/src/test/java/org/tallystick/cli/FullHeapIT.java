@@ -51,7 +51,7 @@ class FullHeapIT extends Terminal {
     @Test
     void theProcessExitsForARestartAndLosesNothing() throws Exception {
         ok("a", "init a --listen " + freeAddress());
-        ok("a", "join genesis.json " + member("id", "a", "create --closed towns a/card.json"));
+        ok("a", "join genesis.json " + member("id", "a", "create towns a/card.json"));
         File log = directory.resolve("node.log").toFile();
         ProcessBuilder command = java(System.getProperty("java.class.path"), LeakingCli.class, "run", "-d", "a");
         Process node = start("a", command.redirectErrorStream(true).redirectOutput(log));

@@ -16,11 +16,11 @@ class GenesisTimeZoneTest extends Terminal {
     void theGenesisHasTheRuleOfANamedZone() {
         ok("a", "init a");
 
-        assertThat(type("a", "create --closed towns a/card.json --time-zone Europe/Delft")
+        assertThat(type("a", "create towns a/card.json --time-zone Europe/Delft")
                         .err())
                 .contains("--time-zone Europe/Delft");
-        assertThat(ok("a", "create --closed towns a/card.json --out utc.json")).contains("Time zone:  UTC\n");
-        assertThat(ok("a", "create --closed towns a/card.json --time-zone Europe/Amsterdam"))
+        assertThat(ok("a", "create towns a/card.json --out utc.json")).contains("Time zone:  UTC\n");
+        assertThat(ok("a", "create towns a/card.json --time-zone Europe/Amsterdam"))
                 .contains("Time zone:  UTC+01:00 and UTC+02:00, by the rule <+01>-1");
 
         assertThat(GenesisFile.load(directory.resolve("genesis.json"))

@@ -126,7 +126,7 @@ class HiddenAuthorityTest extends Terminal {
 
     @Test
     void foundersSeeTheRolesForWhichTheirHostsWouldVote() throws MalformedException {
-        ok("a", "tenant template --closed towns.json a/card.json=127.0.0.1:1 --role gatekeeper --role root@a=");
+        ok("a", "tenant template towns.json a/card.json=127.0.0.1:1 --role gatekeeper --role root@a=");
         String template = directory.resolve("towns.json").toString();
         var trial = CommandLine.populateCommand(new TenantCommands.CreateTenant(), "pair", template, "a", "--dry-run");
 

@@ -26,7 +26,7 @@ class NetworkSetupTest extends Terminal {
         String found = "create towns a/card.json b/card.json c/card.json --engine ";
 
         assertThat(type("a", found + "paxos").err()).contains("bft, poa, pow", "--engine-jar");
-        assertThat(type("a", found + "poa --closed").err()).contains("has no governors; leave out --closed");
+        assertThat(type("a", found + "poa --threshold 1").err()).contains("has no governors; leave out --threshold");
         assertThat(ok("a", found + "poa"))
                 .contains("1 may fail", "Engine:", "Your card is in it")
                 .doesNotContain("Governors");
@@ -46,7 +46,7 @@ class NetworkSetupTest extends Terminal {
     void addressesTravelFromTheCardsToTheSettingsAndDoNotChangeTheChainId() throws Exception {
         ok("a", "init a --address a.example:7000");
         ok("b", "init b --listen 10.0.0.2:7001");
-        String id = member("id", "a", "create --closed towns a/card.json b/card.json");
+        String id = member("id", "a", "create towns a/card.json b/card.json");
 
         assertThat(settingsOf("a")).containsEntry("listen", "0.0.0.0:7000").containsEntry("peers", "10.0.0.2:7001");
         assertThat(ok("b", "join genesis.json " + id)).contains("Peers:      a.example:7000\n", "unchanged");
@@ -68,7 +68,7 @@ class NetworkSetupTest extends Terminal {
         assertThat(type("a", "init a --address 0.0.0.0:7000").err()).contains("that other nodes dial");
         assertThat(type("a", "init a --accept-code").err()).contains("--join");
         ok("a", "init a --address a.example:7000");
-        String id = member("id", "a", "create --closed towns a/card.json");
+        String id = member("id", "a", "create towns a/card.json");
         for (String file : new String[] {"genesis.json", "a/card.json"}) {
             Path path = directory.resolve(file);
             Files.writeString(
@@ -76,7 +76,7 @@ class NetworkSetupTest extends Terminal {
         }
 
         assertThat(type("b", "init b --join genesis.json " + id).err()).contains("expected HOST:PORT");
-        assertThat(type("b", "create --closed towns a/card.json --out other.json")
+        assertThat(type("b", "create towns a/card.json --out other.json")
                         .err())
                 .contains("expected HOST:PORT");
         assertThat(type("b", "init b --join a/genesis.json " + "0".repeat(64)).exit())
@@ -90,14 +90,14 @@ class NetworkSetupTest extends Terminal {
         ok("impostor", "init a");
         Path joined = directory.resolve("a/genesis.json");
 
-        assertThat(ok("a", "create --closed towns impostor/card.json --out 0.json"))
+        assertThat(ok("a", "create towns impostor/card.json --out 0.json"))
                 .contains("has not joined");
         assertThat(joined).doesNotExist();
 
-        ok("a", "create --closed twons a/card.json --out 1.json");
-        ok("a", "create --closed towns a/card.json --out 2.json");
+        ok("a", "create twons a/card.json --out 1.json");
+        ok("a", "create towns a/card.json --out 2.json");
         Files.createDirectory(directory.resolve("a/store"));
-        assertThat(ok("a", "create --closed other a/card.json --out 3.json")).contains("stays in the other ledger");
+        assertThat(ok("a", "create other a/card.json --out 3.json")).contains("stays in the other ledger");
         assertThat(GenesisFile.load(joined).network()).isEqualTo("towns");
     }
 }

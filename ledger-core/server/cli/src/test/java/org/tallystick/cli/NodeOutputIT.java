@@ -180,7 +180,7 @@ class NodeOutputIT extends Terminal {
         until("host", "status", BuildInfo.current().describe());
         for (String tenant : List.of("one", "two")) {
             Files.deleteIfExists(directory.resolve("genesis.json"));
-            String id = member("id", "host", "create --closed " + tenant + " host/card.json");
+            String id = member("id", "host", "create " + tenant + " host/card.json");
             ok("host", "tenant add " + tenant + " genesis.json " + id);
         }
         checkMetrics(gateway);

@@ -52,7 +52,7 @@ class OperatorErrorsIT extends Terminal {
         fails("run", Exit.KEYS, "wrong passphrase", "PASSPHRASE_FILE", "guess");
         fails("run", Exit.USAGE, "change the setting peers: expected HOST:PORT", "PEERS", "somewhere");
         fails("run", Exit.USAGE, "gateway.key-store", "GATEWAY_LISTEN", "0.0.0.0:8443");
-        ok("a", "create --closed other a/card.json --out other.json");
+        ok("a", "create other a/card.json --out other.json");
         fails(join.replace("genesis.json", "other.json"), Exit.OTHER_LEDGER, "another ledger");
         fails("run", Exit.OTHER_LEDGER, "holds chain", "GENESIS", "../other.json");
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

@@ -38,7 +38,7 @@ class PowerLossIT extends Terminal {
     @Test
     void aFileThatIsWrittenWholeAndThePeersOfAJoinAreSynced() throws Exception {
         ok("a", "init a");
-        String id = member("id", "a", "create --closed towns a/card.json");
+        String id = member("id", "a", "create towns a/card.json");
 
         assertThat(syncedBy("keys --card card.json")).contains(directory);
         assertThat(syncedBy("join genesis.json " + id + " --peers breda.example:30303"))

@@ -68,7 +68,7 @@ class ProcessEnvironmentIT extends Terminal {
     void aNodeAndItsCommandsHoldUpUnderAServiceManager() throws Exception {
         ok("a", "init a --listen " + freeAddress());
         Jars.build(directory.resolve("notes.jar"), NOTES);
-        ok("a", "join genesis.json " + member("id", "a", "create --closed towns a/card.json --jar notes.jar"));
+        ok("a", "join genesis.json " + member("id", "a", "create towns a/card.json --jar notes.jar"));
         Process node = start(
                 "a", shell("JAVA_TOOL_OPTIONS=-XX:+ExitOnOutOfMemoryError exec tallystick run <&- >/dev/full 2>&-"));
         ok("a", "status --wait --timeout 200");
@@ -199,7 +199,7 @@ class ProcessEnvironmentIT extends Terminal {
     private void aFileIsWrittenIntoADirectoryThatCannotBeListed() throws Exception {
         run(
                 "mkdir -m 300 inbox && trap 'chmod 700 inbox' EXIT && " + PLAIN_USER
-                        + "tallystick tenant template --closed inbox/towns.json a/card.json=127.0.0.1:1",
+                        + "tallystick tenant template inbox/towns.json a/card.json=127.0.0.1:1",
                 Exit.OK);
         assertThat(directory.resolve("inbox/towns.json")).isNotEmptyFile();
     }

@@ -383,7 +383,7 @@ class RunbookIT extends Terminal {
     /** Writes {@code NAME.json} for the same founders, and returns its chain id. */
     private String found(String name) throws Exception {
         String cards = NODES.stream().map(node -> node + "/card.json").collect(Collectors.joining(" "));
-        String id = member("id", "coordinator", "create --closed " + name + " " + cards + " --jar counter.jar");
+        String id = member("id", "coordinator", "create " + name + " " + cards + " --jar counter.jar");
         Files.move(directory.resolve("genesis.json"), directory.resolve(name + ".json"));
         return id;
     }

@@ -42,7 +42,7 @@ class SoftHsmKeysIT extends Terminal {
         environment.keySet().removeAll(atInit.keySet());
         environment.putAll(device.environment());
         assertOnlyTheNodeKeyIsOnDisk(directory.resolve("a"));
-        assertThat(ok("a", "join genesis.json " + member("id", "a", "create --closed town a/card.json")))
+        assertThat(ok("a", "join genesis.json " + member("id", "a", "create town a/card.json")))
                 .contains("timer", "Your card is in it");
         assertThat(ok("a", "keys")).contains("voting", "service-account");
         assertThat(type("a", "keys --export key.pem").err()).contains("cannot be exported");

@@ -16,7 +16,7 @@ class TemplateCommandTest extends Terminal {
     @Test
     @Tag("slow")
     void everyLedgerOfATemplateHasItsHeartbeat() {
-        String command = "tenant template --closed towns.json a/card.json=a:1 --heartbeat ";
+        String command = "tenant template towns.json a/card.json=a:1 --heartbeat ";
         ok("a", "init a");
 
         assertThat(type("a", command + "P2D").err()).contains("--heartbeat is from PT1S to PT24H");

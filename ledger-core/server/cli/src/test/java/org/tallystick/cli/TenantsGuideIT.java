@@ -110,7 +110,7 @@ class TenantsGuideIT extends Terminal {
 
         ok(
                 "breda",
-                "tenant template --closed later.json assen/card.json=a:1 breda/card.json=b:1 --time-zone Europe/Amsterdam --jar app.jar");
+                "tenant template later.json assen/card.json=a:1 breda/card.json=b:1 --time-zone Europe/Amsterdam --jar app.jar");
         List<String> agreed = outputs.get("breda create").lines().toList();
         assertThat(ok("breda", "tenant create pair later.json assen breda --dry-run")
                         .lines())

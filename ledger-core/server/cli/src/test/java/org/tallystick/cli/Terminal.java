@@ -127,7 +127,7 @@ abstract class Terminal {
         }
         String cards = String.join("/card.json ", names) + "/card.json";
         String join = "join genesis.json "
-                + member("id", names[0], "create --closed towns " + cards + (withCounter ? " --jar counter.jar" : ""))
+                + member("id", names[0], "create towns " + cards + (withCounter ? " --jar counter.jar" : ""))
                 + " --peers " + peers;
         Stream.of(names).forEach(name -> assertThat(ok(name, join)).contains("Your card is in it"));
         return join;

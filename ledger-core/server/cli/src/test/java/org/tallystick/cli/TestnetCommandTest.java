@@ -20,7 +20,7 @@ class TestnetCommandTest extends Terminal {
     @Test
     void theOptionsReachTheGenesisAndTheSettings() throws Exception {
         Jars.build(directory.resolve("counter.jar"), Jars.counter(1));
-        String options = "--validators 2 --observers 1 --closed --jar counter.jar --name trial";
+        String options = "--validators 2 --observers 1 --jar counter.jar --name trial";
         assertThat(ok("unused", "testnet net " + options + " --hosts A.example,[2001:db8::1] --base-port 9000"))
                 .contains("https://a.example:9001", "https://[2001:db8::1]:9002", "https://a.example:9003");
 
@@ -64,7 +64,7 @@ class TestnetCommandTest extends Terminal {
                         Map.entry("--engine paxos", "--engine is one of"),
                         Map.entry("--engine-jar absent.jar", "absent.jar is not a file"),
                         Map.entry("--engine-jar a.jar --for helm", "only to --for processes"),
-                        Map.entry("--engine pow --closed", "use --engine bft"),
+                        Map.entry("--closed", "leave out --closed"),
                         Map.entry("--base-port 65500", "--base-port from 1024"),
                         Map.entry("--name Trial", "--name"),
                         Map.entry("--hosts a.example:30303", "without a port"),

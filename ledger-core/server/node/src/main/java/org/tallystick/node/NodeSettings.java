@@ -55,6 +55,7 @@ import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
+import org.tallystick.node.internal.DefaultLedger;
 import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.projection.SqlProjection;
@@ -471,9 +472,9 @@ public final class NodeSettings implements AutoCloseable {
     }
 
     /**
-     * Returns the builder of the default genesis, from which every way of creating a ledger starts. It has the BFT engine, the
-     * default parameters, the built-in contracts and the code of the given contracts. Only listed nodes may connect, and any
-     * account may call. Add the validators, and {@link Governance#byMajority}.
+     * Starts a genesis with the BFT engine, the default parameters, the built-in contracts and the code of the given contracts.
+     * Add the validators and {@link Governance#byMajority}; for a new ledger, also {@link Genesis.Builder#closedNetwork()} and
+     * {@link Genesis.Builder#protocol}.
      */
     public static Genesis.Builder genesisBuilder(String network, List<Contract<?>> contracts) {
         return genesisBuilder(network, BftEngine.NAME, contracts);
@@ -516,17 +517,16 @@ public final class NodeSettings implements AutoCloseable {
         return all;
     }
 
-    /** The genesis of a ledger with one validator and one governor. */
+    /** The genesis of a new closed ledger with one validator, and one governor who is also its gatekeeper. */
     public static Genesis singleNodeGenesis(Identity identity, PublicKey governor, List<Contract<?>> contracts) {
         return singleNodeGenesis(
-                genesisBuilder(DEVELOPMENT_NETWORK, contracts), identity.validator(DEVELOPER), governor);
+                DefaultLedger.builder(DEVELOPMENT_NETWORK, BftEngine.NAME, contracts), identity.validator(DEVELOPER), governor);
     }
 
     private static Genesis singleNodeGenesis(Genesis.Builder genesis, Validator validator, PublicKey governor) {
-        return genesis.validator(validator)
+        return DefaultLedger.build(genesis.validator(validator)
                 .governance(
-                        Governance.byMajority(List.of(new Governor(DEVELOPER, AccountCodec.idOf(governor), governor))))
-                .build();
+                        Governance.byMajority(List.of(new Governor(DEVELOPER, AccountCodec.idOf(governor), governor)))));
     }
 
     /** The transport, not yet opened. */
@@ -550,7 +550,7 @@ public final class NodeSettings implements AutoCloseable {
         retention(); // validate before creating the network
         if (flag(Setting.DEVELOPMENT) && !hasLedger()) {
             createKeys();
-            Genesis.Builder genesisBuilder = genesisBuilderWithApplication(DEVELOPMENT_NETWORK, contracts);
+            Genesis.Builder genesisBuilder = DefaultLedger.builder(this, DEVELOPMENT_NETWORK, BftEngine.NAME, contracts);
             GenesisFile.save(
                     path(Setting.GENESIS),
                     singleNodeGenesis(
@@ -573,7 +573,7 @@ public final class NodeSettings implements AutoCloseable {
         organisation().keys.votingDevice().ifPresent(node::additionalValidatorKey);
         node.service(keys.warnings());
         host.ifPresent(shared -> node.service(shared.keys.warnings()));
-        governor().ifPresent(node::governor);
+        governor().ifPresent(account -> node.governor(account).gatekeeper(this::client));
         each(Setting.ACCEPTED_CODE, text -> node.acceptCode(Hash.fromHex(text)));
         if (flag(Setting.ACCEPT_DECIDED_CODE)) {
             node.acceptDecidedCode();

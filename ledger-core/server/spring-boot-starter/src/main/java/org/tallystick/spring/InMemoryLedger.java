@@ -39,6 +39,7 @@ public final class InMemoryLedger {
                 .storage(new InMemoryStorage())
                 .attachments(attachments, attachments)
                 .transport(new NoTransport())
+                .gatekeeper(ledger -> ledger.account(governor))
                 .keeper(ledger -> ledger.account(governor))
                 .engine(new BftEngine());
         contracts.forEach(node::contract);

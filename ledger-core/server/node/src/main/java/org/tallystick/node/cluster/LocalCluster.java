@@ -290,6 +290,9 @@ public final class LocalCluster implements AutoCloseable {
         try {
             LedgerBuilder builder = settings.builder(contracts).service(new SettingsService(settings));
             engine.ifPresent(builder::engine);
+            // An observer has no gatekeeper of its own, so the first validator's organisation admits its keys.
+            builder.gatekeeper(ledger -> ledger.account(file.keys().of(name(0)).account()))
+                    .gatekeeper(ledger -> ledger.account(identity(0).nodeKey()));
             return settings.addServices(builder, Optional.empty());
         } catch (RuntimeException e) {
             settings.close();
@@ -467,7 +470,7 @@ public final class LocalCluster implements AutoCloseable {
             return genesis(genesis -> genesis.contract(ContractRefs.of(contract)));
         }
 
-        /** Adds a genesis customiser, such as {@code Genesis.Builder::closedNetwork}. Customisers apply in the order added. */
+        /** Adds a genesis customiser, such as {@code Genesis.Builder::openNetwork}. Customisers apply in the order added. */
         public Builder genesis(Consumer<Genesis.Builder> change) {
             plan.genesisChanges.add(change);
             return this;

@@ -3,19 +3,23 @@ package org.tallystick.node.internal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.tallystick.api.Ledger;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.internal.codec.GenesisJson;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.contract.ProtocolRule;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Genesis.GenesisAccount;
@@ -96,13 +100,23 @@ public record MemberCard(Validator validator, Governor governor, Optional<String
                 || !account.record().keys().stream().map(AccountCodec::idOf).allMatch(account.id()::equals);
     }
 
-    /** Returns the calls that admit the card's organisation, node and account. The caller checks that no member owns them. */
-    public List<Call<?>> admission() {
+    /**
+     * Returns the calls that admit the card's organisation, node and account, and make that account its gatekeeper. The caller
+     * checks that no member owns them.
+     */
+    public List<Call<?>> admission(Ledger ledger) {
         String name = validator.name();
-        return List.of(
+        List<Call<?>> calls = new ArrayList<>(List.of(
                 new MembersContract.AdmitOrganisation(name),
                 new MembersContract.AdmitNode(name, validator.node()),
-                new MembersContract.AdmitAccount(name, governor.account()));
+                new MembersContract.AdmitAccount(name, governor.account())));
+        if (ProtocolRule.OWN_GATEKEEPERS.appliesTo(ledger.config().parameters())
+                && ledger.genesis().lists(AccessContract.ID)) {
+            calls.add(new AccessContract.Grant(
+                    new AccessContract.Holder(MembersContract.GATEKEEPER, governor.account(), name),
+                    AccessContract.Terms.UNLIMITED));
+        }
+        return List.copyOf(calls);
     }
 
     /** Returns the card as a JSON object. */

@@ -21,13 +21,17 @@ import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.KeyUsageLog;
 import org.tallystick.internal.crypto.RandomPassphrases;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
+import org.tallystick.model.PublicKey;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingsFile;
+import org.tallystick.node.internal.DefaultLedger;
 import org.tallystick.node.internal.EngineJarFiles;
 import org.tallystick.node.internal.MemberCard;
 import org.tallystick.spi.consensus.ConsensusEngine;
@@ -112,7 +116,7 @@ public final class TestNetworkWriter {
         return this;
     }
 
-    /** Adds a genesis customiser. By default only the listed nodes may connect, and any account may call. */
+    /** Adds a genesis customiser. It amends the {@link DefaultLedger}. */
     public TestNetworkWriter genesis(Consumer<Genesis.Builder> change) {
         genesisChanges = genesisChanges.andThen(change);
         return this;
@@ -147,13 +151,16 @@ public final class TestNetworkWriter {
         EngineJarFiles.replace(directory, engineJars);
         Genesis.Builder builder = genesisBuilder(nodes.get(0));
         List<Governor> ofValidators = new ArrayList<>();
+        List<PublicKey> observers = new ArrayList<>();
         for (Node node : nodes) {
-            MemberCard card = writeNode(node);
+            Keys own = keys.apply(node.name());
+            MemberCard card = writeNode(node, own);
             if (node.role() == Role.VALIDATOR) {
                 builder.validator(card.validator());
                 ofValidators.add(card.governor());
             } else if (node.role() == Role.OBSERVER) {
                 builder.node(card.validator().node());
+                observers.add(own.account().publicKey());
             }
         }
         List<Governor> seats = governors.orElse(ofValidators);
@@ -161,7 +168,7 @@ public final class TestNetworkWriter {
             builder.governance(Governance.byMajority(seats));
         }
         genesisChanges.accept(builder);
-        Genesis genesis = builder.build();
+        Genesis genesis = withAccountsOf(observers, builder);
         for (Node node : nodes) {
             GenesisFile.save(directory.resolve(node.name()).resolve(GENESIS_FILE), genesis);
         }
@@ -169,14 +176,33 @@ public final class TestNetworkWriter {
         return genesis;
     }
 
+    /** An observer of the genesis has no gatekeeper, so on a ledger with members the genesis admits its account. */
+    private static Genesis withAccountsOf(List<PublicKey> observers, Genesis.Builder builder) {
+        Genesis genesis = DefaultLedger.build(builder);
+        if (!genesis.lists(Genesis.MEMBERS_CONTRACT)) {
+            return genesis;
+        }
+        for (PublicKey key : observers) {
+            AccountId id = AccountCodec.idOf(key);
+            if (genesis.accounts().stream().noneMatch(listed -> listed.id().equals(id))) {
+                builder.account(id, new AccountRecord(List.of(key), 1, List.of()));
+            }
+        }
+        return builder.build();
+    }
+
     private Genesis.Builder genesisBuilder(Node first) {
         try (NodeSettings settings = settingsOf(first)) {
-            return settings.genesisBuilderWithApplication(network, engine.name(), List.of());
+            return DefaultLedger.builder(settings, network, engine.name(), List.of());
         }
     }
 
     /** Writes one node's directory, with the network's engine jars, and its genesis if that exists. The card is written last. */
     public MemberCard writeNode(Node node) throws IOException {
+        return writeNode(node, keys.apply(node.name()));
+    }
+
+    private MemberCard writeNode(Node node, Keys own) throws IOException {
         requireAbsent(node);
         try (NodeSettings settings = settingsOf(node)) {
             AtomicFiles.createOwnerOnlyDirectory(settings.path(Setting.DIRECTORY));
@@ -188,16 +214,15 @@ public final class TestNetworkWriter {
                 AtomicFiles.replaceOwnerOnly(
                         settings.file(GENESIS_FILE), out -> Files.copy(directory.resolve(GENESIS_FILE), out));
             }
-            MemberCard card = writeKeys(node.name(), settings);
+            MemberCard card = writeKeys(node.name(), own, settings);
             writeText(settings.file(MemberCard.FILE), JsonText.print(card.json()));
             return card;
         }
     }
 
-    private MemberCard writeKeys(String name, NodeSettings settings) throws IOException {
+    private MemberCard writeKeys(String name, Keys own, NodeSettings settings) throws IOException {
         String passphrase = sharedPassphrase.orElseGet(RandomPassphrases::generate);
         writeText(settings.path(Setting.PASSPHRASE_FILE), passphrase);
-        Keys own = keys.apply(name);
         char[] secret = passphrase.toCharArray();
         KeyFile.create(settings.path(Setting.KEYS), Map.of("node", own.node(), "validator", own.voting()), secret);
         new KeyUsageLog(settings.path(Setting.KEYS)).create(); // so that a quorum suffices for the first start
