@@ -52,8 +52,7 @@ class HelmChartIT {
         tallystick("-d " + home + " init assen");
         Path genesis = directory.resolve("genesis.json");
         JsonNode created = new ObjectMapper()
-                .readTree(tallystick(
-                        "-d " + home + " create towns " + home + "/card.json --json --out " + genesis));
+                .readTree(tallystick("-d " + home + " create towns " + home + "/card.json --json --out " + genesis));
         tallystick("-d " + home + " join " + genesis + " " + created.get("id").asText());
         cluster.shell(home, DeployGuide.newCertificate("DNS:ledger.assen.example"));
         return home;

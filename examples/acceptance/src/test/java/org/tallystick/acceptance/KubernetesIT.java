@@ -101,8 +101,8 @@ class KubernetesIT {
         account = json(assen, "keys").get("account").asText();
         ok(
                 assen,
-                "tenant template " + assen + "/towns.json " + assen + "/card.json=hosts.towns.svc:30303 "
-                        + directory + "/breda/card.json=breda.example:30303");
+                "tenant template " + assen + "/towns.json " + assen + "/card.json=hosts.towns.svc:30303 " + directory
+                        + "/breda/card.json=breda.example:30303");
         Files.writeString(assen.resolve("metrics-token"), UUID.randomUUID().toString());
         Files.writeString(assen.resolve("database-password"), lists.source().getPassword());
         cluster.shell(assen, DeployGuide.newCertificate("DNS:" + SITE + ",DNS:*." + SITE));

@@ -16,7 +16,7 @@ final class ClusterSnippets {
                 .validators(4)
                 .nonMembers(1)
                 .names("assen", "breda", "cuijk", "delft", "ede")
-                .genesis(Genesis.Builder::closedNetwork)
+                .genesis(Genesis.Builder::hybridNetwork)
                 .create();
         return cluster;
     }

@@ -80,7 +80,9 @@ class ClosedByDefaultTest {
     }
 
     private void decide(Call<?>... calls) {
-        ledger.account().call(new GovernanceContract.Propose(ledger.governance().proposal(calls))).join();
+        ledger.account()
+                .call(new GovernanceContract.Propose(ledger.governance().proposal(calls)))
+                .join();
     }
 
     private static Holder gatekeeper(AccountClient account, String organisation) {
@@ -98,18 +100,29 @@ class ClosedByDefaultTest {
 
     /** Runs the command that the rejection of the account's write names. */
     private void runRemedy(AccountClient account, String cause) {
-        Rejection rejection = account.callForOutcome(issue(account.id())).join().result().refusal().orElseThrow();
+        Rejection rejection = account.callForOutcome(issue(account.id()))
+                .join()
+                .submitted()
+                .refusal()
+                .orElseThrow();
         assertThat(rejection.reason()).isEqualTo(Rejection.Reason.NOT_ADMITTED);
         assertThat(rejection.message()).contains(cause);
-        String command = rejection.message().replaceFirst(".*tallystick (call [^,]*).*", "$1").replace("ORGANISATION", "assen");
+        String command = rejection
+                .message()
+                .replaceFirst(".*tallystick (call [^,]*).*", "$1")
+                .replace("ORGANISATION", "assen");
         StringWriter output = new StringWriter();
-        String[] arguments = Stream.concat(Stream.of("-d", directory.toString()), Stream.of(command.split(" "))).toArray(String[]::new);
-        assertThat(org.tallystick.cli.TallystickCli.run(output, output, arguments)).as(output::toString).isZero();
+        String[] arguments = Stream.concat(Stream.of("-d", directory.toString()), Stream.of(command.split(" ")))
+                .toArray(String[]::new);
+        assertThat(org.tallystick.cli.TallystickCli.run(output, output, arguments))
+                .as(output::toString)
+                .isZero();
     }
 
     @Test
     void customParametersKeepTheMembersAndTheProtocol() {
-        open(genesis -> genesis.parameters(Parameters.DEFAULT.toBuilder().maxLanes(8).build()));
+        open(genesis ->
+                genesis.parameters(Parameters.DEFAULT.toBuilder().maxLanes(8).build()));
         assertThat(ledger.genesis().lists(MembersContract.ID)).isTrue();
         assertThat(ledger.genesis().openNetwork()).isFalse();
         assertThat(ledger.config().parameters().protocol()).isEqualTo(3);
@@ -155,23 +168,27 @@ class ClosedByDefaultTest {
 
     private CompletableFuture<SignedTransaction> signIssue(AccountClient account) {
         return account.signTransaction(
-                TokenContract.ID, ledger.state().codec(TokenContract.Issue.class).encode(issue(account.id())));
+                TokenContract.ID,
+                ledger.state().codec(TokenContract.Issue.class).encode(issue(account.id())));
     }
 
     @Test
     void manyKeysWriteAtOnceAndShareTheirAdmissions() {
         open();
-        List<AccountClient> accounts = Stream.generate(this::newAccount).limit(100).toList();
+        List<AccountClient> accounts =
+                Stream.generate(this::newAccount).limit(100).toList();
         accounts.stream()
                 .flatMap(account -> Stream.of(write(account), write(account), write(account)))
                 .toList()
                 .forEach(CompletableFuture::join);
 
         long admissions = IntStream.range(0, ledger.config().parameters().maxLanes())
-                .mapToLong(lane -> ledger.state().nextSequence(ledger.account().id(), lane).join())
+                .mapToLong(lane ->
+                        ledger.state().nextSequence(ledger.account().id(), lane).join())
                 .sum();
         assertThat(admissions).isLessThan(accounts.size());
-        assertThat(accounts).allSatisfy(account -> assertThat(organisationOf(account)).contains("assen"));
+        assertThat(accounts)
+                .allSatisfy(account -> assertThat(organisationOf(account)).contains("assen"));
     }
 
     @Test
@@ -182,10 +199,13 @@ class ClosedByDefaultTest {
         Transaction body = Transaction.builder(ledger.chainId(), account.id())
                 .laneAndSequence(0, 0)
                 .validUntil(ledger.now().plusSeconds(60))
-                .call(TokenContract.ID, ledger.state().codec(TokenContract.Issue.class).encode(issue(account.id())))
+                .call(
+                        TokenContract.ID,
+                        ledger.state().codec(TokenContract.Issue.class).encode(issue(account.id())))
                 .build();
 
-        SubmitResult result = ledger.relayForOutcome(TransactionCodec.sign(body, List.of(key)), "client").join();
+        SubmitResult result = ledger.relayForOutcome(TransactionCodec.sign(body, List.of(key)), "client")
+                .join();
 
         assertThat(result.refusal().orElseThrow().reason()).isEqualTo(Rejection.Reason.NOT_ADMITTED);
         assertThat(organisationOf(account)).isEmpty();
@@ -216,12 +236,16 @@ class ClosedByDefaultTest {
         AccountClient breda = admitBreda();
         AccountClient byOwn = newAccount();
         AccountClient byGovernors = newAccount();
-        ledger.account().call(CallBatch.of(new AdmitAccount("assen", byOwn.id()), new RemoveAccount("assen", byOwn.id()))).join();
+        ledger.account()
+                .call(CallBatch.of(new AdmitAccount("assen", byOwn.id()), new RemoveAccount("assen", byOwn.id())))
+                .join();
         decide(new RemoveAccount("breda", byGovernors.id()));
 
         for (AccountClient account : List.of(byOwn, byGovernors)) {
-            breda.call(CallBatch.of(new AdmitAccount("breda", account.id()), new RemoveAccount("breda", account.id()))).join();
-            assertThatThrownBy(ledger.log("orders").as(account).append("3 lamps")::join).hasMessageContaining("have removed it");
+            breda.call(CallBatch.of(new AdmitAccount("breda", account.id()), new RemoveAccount("breda", account.id())))
+                    .join();
+            assertThatThrownBy(ledger.log("orders").as(account).append("3 lamps")::join)
+                    .hasMessageContaining("have removed it");
             runRemedy(account, "have removed it");
             write(account).join();
         }
@@ -235,7 +259,8 @@ class ClosedByDefaultTest {
         AccountClient account = newAccount();
 
         assertThatThrownBy(write(account)::join)
-                .hasMessageContainingAll("NOT_ADMITTED", account.id().toString(), "no account with the role gatekeeper");
+                .hasMessageContainingAll(
+                        "NOT_ADMITTED", account.id().toString(), "no account with the role gatekeeper");
         SignedTransaction signed = signIssue(account).join();
 
         decide(new AccessContract.Grant(role, AccessContract.Terms.UNLIMITED));

@@ -110,7 +110,10 @@ class GrowthIT {
 
     @Test
     void eachNewMemberAdmitsItsOwnKeysAndTheFounderCanBeRemoved() {
-        Tallystick founder = track(Tallystick.builder(temporary.resolve("assen")).name("assen").listen(ANY_PORT).open());
+        Tallystick founder = track(Tallystick.builder(temporary.resolve("assen"))
+                .name("assen")
+                .listen(ANY_PORT)
+                .open());
         List<Tallystick> others = Stream.of("breda", "cuijk", "delft")
                 .map(name -> join(Tallystick.builder(temporary.resolve(name)).name(name), founder))
                 .toList();
@@ -118,13 +121,15 @@ class GrowthIT {
         founder.addValidators(cards).join();
         founder.addGovernors(cards).join();
         Tallystick breda = others.get(0);
-        await().atMost(TIMEOUT).until(() -> nodes.stream().allMatch(node -> node.config().equals(founder.config())));
+        await().atMost(TIMEOUT)
+                .until(() -> nodes.stream().allMatch(node -> node.config().equals(founder.config())));
 
         PrivateKey everywhere = PrivateKey.generate(new SecureRandom());
         nodes.stream().map(node -> issue(node.account(everywhere))).toList().forEach(CompletableFuture::join);
         AccountClient clerk = breda.account(PrivateKey.generate(new SecureRandom()));
         issue(clerk).join();
-        assertThat(breda.query(new MembersContract.OrganisationOf(clerk.id())).join()).contains("breda");
+        assertThat(breda.query(new MembersContract.OrganisationOf(clerk.id())).join())
+                .contains("breda");
 
         Proposal removal = breda.governance()
                 .proposal(
@@ -135,9 +140,14 @@ class GrowthIT {
                                 .key()),
                         new Change.RemoveGovernor(founder.account().id()),
                         new MembersContract.RemoveOrganisation("assen"));
-        Hash id = breda.account().call(new GovernanceContract.Propose(removal)).join().value();
+        Hash id = breda.account()
+                .call(new GovernanceContract.Propose(removal))
+                .join()
+                .value();
         for (Tallystick voter : others.subList(1, 3)) {
-            voter.account().call(new GovernanceContract.Approve(breda.account().id(), id)).join();
+            voter.account()
+                    .call(new GovernanceContract.Approve(breda.account().id(), id))
+                    .join();
         }
         await().atMost(TIMEOUT).until(() -> breda.config().validators().size() == 3);
         assertThatThrownBy(issue(breda.account(founder.accountKey()))::join).hasMessageContaining("have removed it");
@@ -151,10 +161,8 @@ class GrowthIT {
     @Test
     void aClosedNetworkAdmitsANewValidatorButNoneThatClaimsAMembersName() throws Exception {
         Contract<?> counter = builds.counter(1, 1);
-        Tallystick first = track(node("first", counter)
-                .name("assen")
-                .listen(ANY_PORT)
-                .open());
+        Tallystick first =
+                track(node("first", counter).name("assen").listen(ANY_PORT).open());
         Tallystick impostor = join(node("impostor", counter).name("assen"), first);
         assertThatThrownBy(first.addValidators(impostor.card())::join).hasMessageContaining("admit it first");
 

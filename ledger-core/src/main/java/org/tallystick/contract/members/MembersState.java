@@ -83,7 +83,8 @@ public final class MembersState {
                         .filter(governor -> governor.name().equals(validator.name()))
                         .map(Governor::account)
                         .findFirst()
-                        .or(() -> Optional.of(ofNode).filter(id -> governance.find(id).isEmpty()))
+                        .or(() -> Optional.of(ofNode)
+                                .filter(id -> governance.find(id).isEmpty()))
                         .ifPresent(account -> gatekeepers.put(validator.name(), account));
             }
         }

@@ -92,14 +92,19 @@ final class InitialStates {
                 AccessContract.ID,
                 genesis,
                 context -> gatekeepers.forEach((organisation, account) -> BuiltInContracts.access()
-                        .initialize(context, new AccessContract.Holder(MembersContract.GATEKEEPER, account, organisation))));
+                        .initialize(
+                                context,
+                                new AccessContract.Holder(MembersContract.GATEKEEPER, account, organisation))));
     }
 
     static Map<HashedKey, Optional<Bytes>> staking(Genesis genesis) {
         if (genesis.staking().isEmpty()) {
             return Map.of();
         }
-        return writtenBy(StakingContract.ID, genesis, context -> BuiltInContracts.staking().initialize(genesis, context));
+        return writtenBy(
+                StakingContract.ID,
+                genesis,
+                context -> BuiltInContracts.staking().initialize(genesis, context));
     }
 
     /** For tables with indexes, which the contract writes as in a call. */
@@ -114,7 +119,14 @@ final class InitialStates {
         ResourceMeter unlimited = new ResourceMeter(Long.MAX_VALUE);
         BlockState noParent = null; // the contract reads only its own state and the time
         writer.accept(new ContractCallContext(
-                ContractSet.NONE, Hash.ZERO, none, noParent, genesis.timestamp(), state, unlimited, new StateKeys.Hasher()));
+                ContractSet.NONE,
+                Hash.ZERO,
+                none,
+                noParent,
+                genesis.timestamp(),
+                state,
+                unlimited,
+                new StateKeys.Hasher()));
         return state.changes();
     }
 

@@ -51,7 +51,9 @@ final class AdmissionRequest {
                 .codec(MembersContract.ChooseOrganisation.class)
                 .sign(ledger.chainId(), choice, account, signers.toArray(Signer[]::new)));
         Call<?> admit = new MembersContract.AdmitAccount(organisation, account);
-        return earlierChoice.orElse(organisation).equals(organisation) ? List.of(admit, choose) : List.of(choose, admit);
+        return earlierChoice.orElse(organisation).equals(organisation)
+                ? List.of(admit, choose)
+                : List.of(choose, admit);
     }
 
     /** Returns the rejection of the waiting writes, none of which was sent. */

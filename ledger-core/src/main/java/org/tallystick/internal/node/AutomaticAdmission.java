@@ -63,7 +63,11 @@ final class AutomaticAdmission implements SenderAdmission {
     @Override
     public CompletableFuture<Void> beforeSending(SignedTransaction transaction, List<Signer> signers) {
         Transaction body = transaction.body();
-        return admitIf(() -> !isAdmitted(body.sender()) && lacksOnlyAdmission(transaction), body.sender(), signers, body.validUntil());
+        return admitIf(
+                () -> !isAdmitted(body.sender()) && lacksOnlyAdmission(transaction),
+                body.sender(),
+                signers,
+                body.validUntil());
     }
 
     @Override
@@ -77,11 +81,15 @@ final class AutomaticAdmission implements SenderAdmission {
             if (hasMembers
                     && ProtocolRule.OWN_GATEKEEPERS.appliesTo(ledger.config().parameters())
                     && isNeeded.getAsBoolean()) {
-                return supervisor.retryDelays().dispatcher().submit(() -> enqueue(new AdmissionRequest(account, signers, validUntil)));
+                return supervisor
+                        .retryDelays()
+                        .dispatcher()
+                        .submit(() -> enqueue(new AdmissionRequest(account, signers, validUntil)));
             }
             return CompletableFuture.completedFuture(null);
         } catch (RuntimeException unreadable) {
-            return CompletableFuture.completedFuture(null); // the write itself reports a node that is closed or has failed
+            return CompletableFuture.completedFuture(
+                    null); // the write itself reports a node that is closed or has failed
         }
     }
 
@@ -91,7 +99,8 @@ final class AutomaticAdmission implements SenderAdmission {
             earlier.validUntil = Math.max(earlier.validUntil, request.validUntil);
             return earlier.done;
         } else if (waiting.size() >= MAX_WAITING) {
-            return CompletableFuture.failedFuture(request.rejection(Reason.BUSY, "too many accounts are waiting for admission"));
+            return CompletableFuture.failedFuture(
+                    request.rejection(Reason.BUSY, "too many accounts are waiting for admission"));
         }
         waiting.put(request.account, request);
         if (!isRoundActive) {
@@ -116,7 +125,8 @@ final class AutomaticAdmission implements SenderAdmission {
                     .whenCompleteAsync(
                             (advanced, failure) -> {
                                 if (failure != null) {
-                                    requests.forEach(request -> request.done.completeExceptionally(Throwables.unwrap(failure)));
+                                    requests.forEach(
+                                            request -> request.done.completeExceptionally(Throwables.unwrap(failure)));
                                 }
                                 runRound();
                             },
@@ -125,12 +135,14 @@ final class AutomaticAdmission implements SenderAdmission {
     }
 
     private CompletableFuture<?> advance(List<AdmissionRequest> requests) {
-        List<AdmissionRequest> open = requests.stream().filter(request -> !settle(request)).toList();
+        List<AdmissionRequest> open =
+                requests.stream().filter(request -> !settle(request)).toList();
         if (open.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
         Health health = supervisor.healthOfNode();
-        Optional<Gatekeeper> gatekeeper = ledger.service(GatekeeperAccounts.class).flatMap(accounts -> accounts.find(ledger));
+        Optional<Gatekeeper> gatekeeper =
+                ledger.service(GatekeeperAccounts.class).flatMap(accounts -> accounts.find(ledger));
         if (gatekeeper.isPresent()) {
             return admit(open, gatekeeper.get());
         } else if (health.isLive() && !health.isRunning()) { // its state may be behind
@@ -156,7 +168,11 @@ final class AutomaticAdmission implements SenderAdmission {
         } else if (request.failedAttempts == MAX_ATTEMPTS) {
             reject(request, Reason.NOT_ADMITTED, "this node has failed to admit it: " + request.lastFailure);
         } else if (ledger.now().toEpochMilli() > request.validUntil) {
-            reject(request, Reason.EXPIRED, "the call expired before this node could admit it: " + supervisor.healthOfNode().describe());
+            reject(
+                    request,
+                    Reason.EXPIRED,
+                    "the call expired before this node could admit it: "
+                            + supervisor.healthOfNode().describe());
         }
         return request.done.isDone();
     }
@@ -171,7 +187,8 @@ final class AutomaticAdmission implements SenderAdmission {
                         request,
                         Reason.NOT_ADMITTED,
                         "this node does not admit it again, since the governors or " + organisation
-                                + " have removed it. To undo that, a gatekeeper sends " + admitCall(organisation, request));
+                                + " have removed it. To undo that, a gatekeeper sends "
+                                + admitCall(organisation, request));
             } else if (request.failedAttempts > 0) {
                 batches.add(List.of(request)); // one account must not fail the others again
             } else {
@@ -181,7 +198,8 @@ final class AutomaticAdmission implements SenderAdmission {
         for (int first = 0; first < shared.size(); first += MAX_PER_BATCH) {
             batches.add(shared.subList(first, Math.min(shared.size(), first + MAX_PER_BATCH)));
         }
-        return CompletableFuture.allOf(batches.stream().map(batch -> send(batch, gatekeeper)).toArray(CompletableFuture<?>[]::new));
+        return CompletableFuture.allOf(
+                batches.stream().map(batch -> send(batch, gatekeeper)).toArray(CompletableFuture<?>[]::new));
     }
 
     private CompletableFuture<Void> send(List<AdmissionRequest> batch, Gatekeeper gatekeeper) {
@@ -198,7 +216,8 @@ final class AutomaticAdmission implements SenderAdmission {
         if (calls.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        long validUntil = batch.stream().mapToLong(request -> request.validUntil).max().orElseThrow();
+        long validUntil =
+                batch.stream().mapToLong(request -> request.validUntil).max().orElseThrow();
         long remaining = Math.max(1, validUntil - ledger.now().toEpochMilli());
         return gatekeeper
                 .account()
@@ -207,7 +226,9 @@ final class AutomaticAdmission implements SenderAdmission {
                 .handle((result, failure) -> {
                     for (AdmissionRequest request : batch) {
                         request.failedAttempts++; // counts only if the account is still not admitted
-                        request.lastFailure = failure == null ? "it was removed at once" : Throwables.unwrap(failure).getMessage();
+                        request.lastFailure = failure == null
+                                ? "it was removed at once"
+                                : Throwables.unwrap(failure).getMessage();
                     }
                     return null;
                 });

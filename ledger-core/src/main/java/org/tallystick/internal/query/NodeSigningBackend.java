@@ -24,7 +24,8 @@ import org.tallystick.model.Transaction;
  *
  * @param clock supplies the current node's clock
  */
-public record NodeSigningBackend(Ledger ledger, Supplier<LedgerClock> clock, SenderAdmission admission) implements SigningBackend {
+public record NodeSigningBackend(Ledger ledger, Supplier<LedgerClock> clock, SenderAdmission admission)
+        implements SigningBackend {
     @Override
     public Hash chainId() {
         return ledger.chainId();

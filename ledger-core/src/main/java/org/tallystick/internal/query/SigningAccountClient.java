@@ -271,7 +271,9 @@ public record SigningAccountClient(
         if (attached.isEmpty()) {
             return send.get();
         }
-        return backend.admission().beforeDeposit(id, signers, lanes.validUntil(validity)).thenCompose(admitted -> CompletableFuture.allOf(attached.stream()
+        return backend.admission()
+                .beforeDeposit(id, signers, lanes.validUntil(validity))
+                .thenCompose(admitted -> CompletableFuture.allOf(attached.stream()
                         .map(attachment -> backend.deposit(id, attachment))
                         .toArray(CompletableFuture<?>[]::new)))
                 .thenCompose(deposited -> send.get());
@@ -292,9 +294,11 @@ public record SigningAccountClient(
 
     @Override
     public CompletableFuture<SignedTransaction> signTransaction(ContractId contract, Bytes call) {
-        // It may be submitted anywhere, so its sender is admitted now. If this node cannot do that, another gatekeeper may.
+        // It may be submitted anywhere, so its sender is admitted now. If this node cannot do that, another gatekeeper
+        // may.
         return sign(contract, call, lanes.validUntil(validity), Optional.empty())
-                .thenCompose(signed -> backend.admission().beforeSending(signed, signers).handle((admitted, failure) -> signed));
+                .thenCompose(signed ->
+                        backend.admission().beforeSending(signed, signers).handle((admitted, failure) -> signed));
     }
 
     private CompletableFuture<SignedTransaction> sign(

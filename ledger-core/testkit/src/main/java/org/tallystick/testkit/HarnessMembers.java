@@ -56,7 +56,8 @@ final class HarnessMembers {
     }
 
     private static Genesis defaultGenesis() {
-        Genesis.Builder builder = Genesis.builder("bench", "none", Instant.EPOCH).protocol(Parameters.MAX_PROTOCOL);
+        Genesis.Builder builder =
+                Genesis.builder("bench", "none", Instant.EPOCH).protocol(Parameters.MAX_PROTOCOL);
         Stream.of(ContractTestHarness.ORGANISATION, "second member", "third member", "fourth member")
                 .map(HarnessMembers::validator)
                 .forEach(builder::validator);

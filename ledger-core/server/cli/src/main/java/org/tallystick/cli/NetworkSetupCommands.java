@@ -221,7 +221,7 @@ final class NetworkSetupCommands {
         private EnginePluginOption engineJars;
 
         @CommandLine.Mixin
-    private OpenNetworkOption openNetwork;
+        private OpenNetworkOption openNetwork;
 
         @Option(
                 names = "--out",

@@ -105,8 +105,8 @@ final class TemplateCommand implements Local {
         }
         new LedgerTemplate(model, members, allRoles).save(file);
         Hash hash = Sha256.hash(Files.readAllBytes(file));
-        return Reply.ok("Members: " + members.size() + ".\nSend "
-                        + file + " to all members, and confirm its SHA-256 over a separate channel:\n" + hash)
+        return Reply.ok("Members: " + members.size() + ".\nSend " + file
+                        + " to all members, and confirm its SHA-256 over a separate channel:\n" + hash)
                 .with("sha256", hash);
     }
 
@@ -114,8 +114,7 @@ final class TemplateCommand implements Local {
         Genesis.Builder model = DefaultLedger.builder(program.settings(), "template", BftEngine.NAME, List.of());
         jarOptions.packageAll(jars).stream().map(ContractRef::of).forEach(model::contract);
         openNetwork.applyTo(model);
-        return DefaultLedger.build(model
-                .parameters(parameters())
+        return DefaultLedger.build(model.parameters(parameters())
                 .validator(any.validator())
                 .governance(Governance.byMajority(List.of(any.governor()))));
     }

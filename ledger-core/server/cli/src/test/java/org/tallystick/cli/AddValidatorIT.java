@@ -46,8 +46,7 @@ class AddValidatorIT extends Terminal {
         for (String name : names) {
             ok(name, "init " + name + " --address " + freeAddress());
         }
-        chainId = member(
-                "id", names[0], "create towns " + String.join("/card.json ", names) + "/card.json" + options);
+        chainId = member("id", names[0], "create towns " + String.join("/card.json ", names) + "/card.json" + options);
         for (String name : names) {
             ok(name, "join genesis.json " + chainId);
             run(name);

@@ -10,6 +10,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.GenesisFile;
+import org.tallystick.model.Genesis;
+import org.tallystick.node.LedgerTemplate;
 import org.tallystick.node.SettingsFile;
 import org.tallystick.node.internal.MemberCard;
 
@@ -33,13 +35,22 @@ class NetworkSetupTest extends Terminal {
     }
 
     @Test
-    void theCreatorOfAnOpenLedgerIsWarnedAndCanStartAgain() {
+    void aNewLedgerIsClosedUnlessItsCreatorOpensIt() {
         ok("a", "init a");
+        assertThat(type("coordinator", "create towns a/card.json --closed").err())
+                .contains("leave out --closed");
 
-        assertThat(ok("coordinator", "create towns a/card.json")).contains("start again with --closed");
-        assertThat(ok("a", "tenant template towns.json a/card.json=a:1")).contains("start again with --closed");
-        assertThat(ok("coordinator", "create towns a/card.json --closed --out closed.json"))
-                .doesNotContain("Warning");
+        ok("coordinator", "create towns a/card.json");
+        ok("a", "tenant template towns.json a/card.json=a:1");
+        for (Genesis genesis : List.of(
+                GenesisFile.load(directory.resolve("genesis.json")),
+                LedgerTemplate.load(directory.resolve("towns.json")).genesis("pair", List.of("a")))) {
+            assertThat(genesis.lists(Genesis.MEMBERS_CONTRACT)).isTrue();
+            assertThat(genesis.openNetwork()).isFalse();
+            assertThat(genesis.parameters().protocol()).isEqualTo(3);
+        }
+        assertThat(ok("coordinator", "create towns a/card.json --open --out open.json"))
+                .contains("any node may connect", "any account may make calls");
     }
 
     @Test
@@ -76,9 +87,7 @@ class NetworkSetupTest extends Terminal {
         }
 
         assertThat(type("b", "init b --join genesis.json " + id).err()).contains("expected HOST:PORT");
-        assertThat(type("b", "create towns a/card.json --out other.json")
-                        .err())
-                .contains("expected HOST:PORT");
+        assertThat(type("b", "create towns a/card.json --out other.json").err()).contains("expected HOST:PORT");
         assertThat(type("b", "init b --join a/genesis.json " + "0".repeat(64)).exit())
                 .isEqualTo(Exit.OTHER_LEDGER);
         assertThat(directory.resolve("b")).doesNotExist();
@@ -90,8 +99,7 @@ class NetworkSetupTest extends Terminal {
         ok("impostor", "init a");
         Path joined = directory.resolve("a/genesis.json");
 
-        assertThat(ok("a", "create towns impostor/card.json --out 0.json"))
-                .contains("has not joined");
+        assertThat(ok("a", "create towns impostor/card.json --out 0.json")).contains("has not joined");
         assertThat(joined).doesNotExist();
 
         ok("a", "create twons a/card.json --out 1.json");

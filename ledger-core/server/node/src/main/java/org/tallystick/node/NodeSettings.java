@@ -520,13 +520,15 @@ public final class NodeSettings implements AutoCloseable {
     /** The genesis of a new closed ledger with one validator, and one governor who is also its gatekeeper. */
     public static Genesis singleNodeGenesis(Identity identity, PublicKey governor, List<Contract<?>> contracts) {
         return singleNodeGenesis(
-                DefaultLedger.builder(DEVELOPMENT_NETWORK, BftEngine.NAME, contracts), identity.validator(DEVELOPER), governor);
+                DefaultLedger.builder(DEVELOPMENT_NETWORK, BftEngine.NAME, contracts),
+                identity.validator(DEVELOPER),
+                governor);
     }
 
     private static Genesis singleNodeGenesis(Genesis.Builder genesis, Validator validator, PublicKey governor) {
         return DefaultLedger.build(genesis.validator(validator)
-                .governance(
-                        Governance.byMajority(List.of(new Governor(DEVELOPER, AccountCodec.idOf(governor), governor)))));
+                .governance(Governance.byMajority(
+                        List.of(new Governor(DEVELOPER, AccountCodec.idOf(governor), governor)))));
     }
 
     /** The transport, not yet opened. */
@@ -550,7 +552,8 @@ public final class NodeSettings implements AutoCloseable {
         retention(); // validate before creating the network
         if (flag(Setting.DEVELOPMENT) && !hasLedger()) {
             createKeys();
-            Genesis.Builder genesisBuilder = DefaultLedger.builder(this, DEVELOPMENT_NETWORK, BftEngine.NAME, contracts);
+            Genesis.Builder genesisBuilder =
+                    DefaultLedger.builder(this, DEVELOPMENT_NETWORK, BftEngine.NAME, contracts);
             GenesisFile.save(
                     path(Setting.GENESIS),
                     singleNodeGenesis(

@@ -117,7 +117,8 @@ class AccountClientTest {
     @Test
     void lanesOfTransactionsSubmittedToAnotherNodeComeBackWhenTheyAreFinal() {
         RetryDelays pauses = new RetryDelays(runtime, new CallbackDispatcher(runtime.serial("test")));
-        SigningBackend backend = new NodeSigningBackend(ledger, () -> new LedgerClock(runtime, () -> 0), SenderAdmission.NONE);
+        SigningBackend backend =
+                new NodeSigningBackend(ledger, () -> new LedgerClock(runtime, () -> 0), SenderAdmission.NONE);
         AccountClient elsewhere = new SigningAccountClient(
                 backend,
                 new AccountLanes(backend, pauses),

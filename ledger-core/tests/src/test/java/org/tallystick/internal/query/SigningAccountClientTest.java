@@ -72,7 +72,8 @@ class SigningAccountClientTest {
                 default -> throw new AssertionError(method);
             });
 
-    private final SigningBackend backend = new NodeSigningBackend(ledger, () -> new LedgerClock(runtime, () -> 0), SenderAdmission.NONE);
+    private final SigningBackend backend =
+            new NodeSigningBackend(ledger, () -> new LedgerClock(runtime, () -> 0), SenderAdmission.NONE);
     private final AccountLanes lanes = new AccountLanes(backend, pauses);
     private final AccountClient client =
             new SigningAccountClient(backend, lanes, pauses, AccountCodec.idOf(alice.publicKey()), List.of(alice));
