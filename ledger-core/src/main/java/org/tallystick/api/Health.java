@@ -241,6 +241,8 @@ public interface Health {
         OUT_OF_MEMORY,
         /** The SQL projection fails, or has lagged for 5 s. Details: {@code error}, if it fails. */
         PROJECTION_LAG,
+        /** An organisation has used 80% of a quota. Details: {@code organisation}, and the fields of a quota that suffices. */
+        QUOTA_NEARLY_USED,
         /** The node has a bug, or its Java runtime lacks something. */
         INTERNAL_ERROR,
         /** A warning of a service, background task or subscription, or of another component. Its text includes the remedy. */

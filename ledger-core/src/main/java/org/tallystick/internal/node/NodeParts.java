@@ -1,10 +1,12 @@
 package org.tallystick.internal.node;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.FinalBlock;
+import org.tallystick.api.Health.Finding;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.block.BlockProcessor;
 import org.tallystick.internal.block.GovernanceRecovery;
@@ -13,6 +15,7 @@ import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.engine.EvidencePool;
 import org.tallystick.internal.engine.ReadBarriers;
 import org.tallystick.internal.execution.ContractResolver;
+import org.tallystick.internal.health.QuotaFindings;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.mempool.Mempool;
@@ -35,6 +38,7 @@ import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.LedgerStore;
+import org.tallystick.spi.storage.StorageException;
 
 /** The components of a running node, with periodic maintenance and an orderly shutdown. */
 record NodeParts(
@@ -76,6 +80,18 @@ record NodeParts(
 
     QuotaResolver quotas() {
         return new QuotaResolver(coordinator.payers());
+    }
+
+    /** Uses the current time, since quotas also refill while there are no blocks. */
+    List<Finding> quotaFindings() {
+        try {
+            Instant now = Instant.ofEpochMilli(clock.now());
+            return QuotaFindings.of(quotas().ofOrganisations(chain.head()).stream()
+                    .map(use -> use.refilledAt(now))
+                    .toList());
+        } catch (StorageException e) {
+            return List.of(); // another finding reports the cause
+        }
     }
 
     TenantMemory.Components memoryUsers() {

@@ -642,6 +642,7 @@ public final class NodeSupervisor {
                 .mapToLong(Projection.Lag::skippedBlocks)
                 .findAny();
         findings.addAll(parts.chain().consumers().gaps(skipped, parts.repairer().unavailable()));
+        findings.addAll(parts.quotaFindings());
         parts.divergences().warnings().forEach(block -> findings.add(Findings.unreproduced(block)));
         List<String> warnings = new ArrayList<>(parts.store().warnings());
         warnings.addAll(meters.rejections.warnings());

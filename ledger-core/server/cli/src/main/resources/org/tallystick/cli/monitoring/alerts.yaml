@@ -63,11 +63,11 @@ groups:
         annotations: {summary: "The gateway's certificate has not been renewed", runbook: "operating.md#the-tls-certificate-expires"}
       - alert: TallystickQuotaNearlyUsed
         # A quota of zero is set deliberately by governance, so it raises no alert.
-        expr: tallystick_quota_daily_used_bytes / (tallystick_quota_daily_bytes > 0) > 0.9
-          or tallystick_quota_state_used_bytes / (tallystick_quota_state_bytes > 0) > 0.9
+        expr: tallystick_quota_daily_used_bytes / (tallystick_quota_daily_bytes > 0) >= 0.8
+          or tallystick_quota_state_used_bytes / (tallystick_quota_state_bytes > 0) >= 0.8
         for: 5m
         labels: {severity: ticket}
-        annotations: {summary: "Organisation {{ $labels.organisation }} has used 90% of a quota", runbook: "operating.md#a-quota-runs-out"}
+        annotations: {summary: "Organisation {{ $labels.organisation }} has used 80% of a quota", runbook: "operating.md#a-quota-runs-out"}
       - alert: TallystickDatabaseBehind
         expr: tallystick_projection_lag_seconds > 60
         for: 5m

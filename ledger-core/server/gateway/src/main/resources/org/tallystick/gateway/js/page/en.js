@@ -339,6 +339,7 @@ export const EN = {
   'cause.STORE_CORRUPT': 'Corrupt store',
   'cause.OUT_OF_MEMORY': 'Out of memory',
   'cause.PROJECTION_LAG': 'Database behind',
+  'cause.QUOTA_NEARLY_USED': 'Quota nearly used',
   'cause.INTERNAL_ERROR': 'Internal error',
   'cause.NOTICE': 'Notice',
 

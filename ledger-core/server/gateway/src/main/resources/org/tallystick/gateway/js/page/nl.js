@@ -347,6 +347,7 @@ export const NL = {
   'cause.STORE_CORRUPT': 'Opslag beschadigd',
   'cause.OUT_OF_MEMORY': 'Geheugen vol',
   'cause.PROJECTION_LAG': 'Database loopt achter',
+  'cause.QUOTA_NEARLY_USED': 'Quotum bijna op',
   'cause.INTERNAL_ERROR': 'Interne fout',
   'cause.NOTICE': 'Melding',
 
