@@ -81,6 +81,7 @@ module org.tallystick.core {
             org.tallystick.cli,
             org.tallystick.gateway,
             org.tallystick.node,
+            org.tallystick.spring,
             org.tallystick.testkit;
     exports org.tallystick.internal.crypto to
             org.tallystick.anchor,

@@ -57,8 +57,8 @@ public interface AccountClient {
      * retry after a crash or an indeterminate outcome.
      *
      * <p>Once a call with the key has succeeded, the same call returns the same value without running. Another call reverts with
-     * {@link org.tallystick.model.Outcome#IDEMPOTENCY_KEY_REUSED}. A call that has reverted leaves the key free. The ledger
-     * forgets a key after {@link org.tallystick.model.Parameters#idempotencyKeyLifetimeMs()}, and a repeat then runs again.
+     * {@link org.tallystick.model.Outcome#IDEMPOTENCY_KEY_REUSED}. A call that has reverted leaves the key free. A used key is
+     * permanent; only a ledger below protocol 3 forgets it, after {@link org.tallystick.model.Parameters#idempotencyKeyLifetimeMs()}.
      *
      * @param key unique among this account's writes, such as {@code "order-4711"}; stored on-chain
      * @throws IllegalArgumentException unless it has 1 to 128 printable ASCII characters

@@ -26,8 +26,8 @@ import org.tallystick.internal.text.PosixTimeZonePrinter;
  *     {@code PowSettings}; at most 1,024 bytes, and empty for its defaults
  * @param timeZone the zone in which contracts compute dates: a POSIX TZ rule such as {@code CET-1CEST,M3.5.0,M10.5.0/3}, so that no
  *     node needs its host's tables. {@link Builder#timeZone(ZoneId)} derives one
- * @param idempotencyKeyLifetimeMs how long a used idempotency key is remembered, in ms of block time, from 1 minute to 366 days.
- *     It is remembered for at least {@code maxTransactionLifetimeMs}. A change applies to the keys that are used afterwards
+ * @param idempotencyKeyLifetimeMs how long protocols 1 and 2 remember a used idempotency key, in ms of block time, from 1 minute
+ *     to 366 days, and at least {@code maxTransactionLifetimeMs}. From protocol 3, keys are permanent, and it cannot be changed
  */
 public record Parameters(
         int protocol,
@@ -207,7 +207,7 @@ public record Parameters(
             return this;
         }
 
-        /** How long a used idempotency key is remembered; 7 days by default. */
+        /** How long protocols 1 and 2 remember a used idempotency key; 7 days by default. Later protocols never forget one. */
         public Builder idempotencyKeyLifetime(Duration value) {
             idempotencyKeyLifetimeMs = value.toMillis();
             return this;

@@ -64,6 +64,12 @@ public final class ConfigChanges {
             throw new IllegalArgumentException(
                     "the protocol stays " + config.parameters().protocol() + "; a Release raises it");
         }
+        if (ProtocolRule.PERMANENT_IDEMPOTENCY_KEYS.appliesTo(parameters)
+                && parameters.idempotencyKeyLifetimeMs() != config.parameters().idempotencyKeyLifetimeMs()) {
+            throw new IllegalArgumentException(
+                    "idempotency keys are permanent on this ledger; leave idempotencyKeyLifetimeMs at "
+                            + config.parameters().idempotencyKeyLifetimeMs());
+        }
         LedgerConfig next = config.next(validators, powers).with(parameters).with(governance);
         requireGovernable(next);
         return next;

@@ -20,6 +20,6 @@ public interface IdempotencyKeys {
     /** Records that a successful write has used a free key. */
     void add(String key, Bytes call, Bytes result);
 
-    /** Schedules the added keys for removal after their expiry. Call it once, after the last {@link #add}. */
+    /** Schedules the added keys for removal, if they expire. Call it once, after the last {@link #add}. */
     void scheduleRemoval();
 }

@@ -10,6 +10,7 @@ import java.util.Set;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.internal.codec.EncodedReceipts;
 import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.contract.ProtocolRule;
 import org.tallystick.internal.execution.ChargingPolicy.Charge;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
@@ -171,7 +172,10 @@ public final class Execution {
         BlockState parent = block.parent();
         chargingPolicy.endBlock();
         if (!receipts.isEmpty()) {
-            new IdempotencyTable(block.state()).removeExpired(block.timestamp());
+            if (!ProtocolRule.PERMANENT_IDEMPOTENCY_KEYS.appliesTo(
+                    block.config().parameters())) {
+                new IdempotencyTable(block.state()).removeExpired(block.timestamp());
+            }
             salts.renewSubtrees(block.state(), hasher);
         }
         ReleaseActivation.apply(parent, block.state(), block.timestamp());

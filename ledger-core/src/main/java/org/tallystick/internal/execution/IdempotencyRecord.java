@@ -10,10 +10,13 @@ import org.tallystick.model.Outcome;
 /**
  * What the state has for a used idempotency key.
  *
- * @param expiresAt the first block time, in Unix milliseconds, at which the key is free again
+ * @param expiresAt the first block time, in Unix milliseconds, at which the key is free again, unless keys are permanent by then
  * @param callHash the hash of the contract's name and the call data
  */
 record IdempotencyRecord(long expiresAt, Hash callHash, Hash transactionId, Bytes result) {
+    /** The expiry of a record that is written when keys are permanent. */
+    static final long NEVER = Long.MAX_VALUE;
+
     Bytes encode() {
         return new CanonicalWriter(Long.BYTES + 2 * Hash.SIZE + Short.BYTES + result.size())
                 .u64(expiresAt)

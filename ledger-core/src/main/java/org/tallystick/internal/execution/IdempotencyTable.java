@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.StateKeys;
+import org.tallystick.internal.contract.ProtocolRule;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.state.StateReads;
@@ -14,6 +15,9 @@ import org.tallystick.model.Hash;
 /**
  * The {@link IdempotencyRecord}s in the ledger's own namespace, and a FIFO queue for their removal with one row for each call that
  * has added some. A record counts only until its expiry, so a late removal never changes an outcome.
+ *
+ * <p>Once {@linkplain ProtocolRule#PERMANENT_IDEMPOTENCY_KEYS keys are permanent}, the queue is no longer used, and every stored
+ * record counts, whatever its expiry.
  *
  * @param reads reads {@code state}
  */
@@ -31,7 +35,7 @@ record IdempotencyTable(StateOverlay state, StateReads reads) {
         this(state, state);
     }
 
-    /** Whether a key belongs to this table, whose rows are removed after their expiry. */
+    /** Whether a key belongs to this table. */
     static boolean contains(StateKey key) {
         return key.space().equals(StateKeys.LEDGER)
                 && (key.key().get(0) == RECORD || key.key().get(0) == QUEUE);

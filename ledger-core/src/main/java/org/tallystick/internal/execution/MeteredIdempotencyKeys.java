@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.contract.IdempotencyKeys;
+import org.tallystick.internal.contract.ProtocolRule;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -19,6 +20,7 @@ final class MeteredIdempotencyKeys implements IdempotencyKeys {
     private final ContractId contract;
     private final IdempotencyTable table;
     private final ResourceMeter meter;
+    private final boolean isPermanent;
     private final List<Hash> added = new ArrayList<>();
 
     MeteredIdempotencyKeys(SystemContext context, ContractId contract, IdempotencyTable table, ResourceMeter meter) {
@@ -26,11 +28,14 @@ final class MeteredIdempotencyKeys implements IdempotencyKeys {
         this.contract = contract;
         this.table = table;
         this.meter = meter;
+        this.isPermanent = ProtocolRule.PERMANENT_IDEMPOTENCY_KEYS.appliesTo(
+                context.config().parameters());
     }
 
     @Override
     public Optional<FirstUse> find(String key, Bytes call) {
-        Optional<IdempotencyRecord> found = table.get(idOf(key)).filter(record -> now() < record.expiresAt());
+        Optional<IdempotencyRecord> found =
+                table.get(idOf(key)).filter(record -> isPermanent || now() < record.expiresAt());
         meter.read(key.length()
                 + call.size()
                 + found.map(record -> record.result().size()).orElse(0));
@@ -50,7 +55,7 @@ final class MeteredIdempotencyKeys implements IdempotencyKeys {
 
     @Override
     public void scheduleRemoval() {
-        if (!added.isEmpty()) {
+        if (!isPermanent && !added.isEmpty()) {
             meter.write(Hash.SIZE * added.size());
             table.enqueue(expiry(), added);
         }
@@ -62,6 +67,9 @@ final class MeteredIdempotencyKeys implements IdempotencyKeys {
 
     /** A record outlives every other attempt that is valid now, since a gateway can withhold one until its last moment. */
     private long expiry() {
+        if (isPermanent) {
+            return IdempotencyRecord.NEVER;
+        }
         Parameters parameters = context.config().parameters();
         return now() + Math.max(parameters.idempotencyKeyLifetimeMs(), parameters.maxTransactionLifetimeMs() + 1);
     }

@@ -4,9 +4,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.tallystick.internal.contract.ProtocolRule;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Parameters;
 
 /**
  * Uncommitted changes on top of a state; reads see the changes. They are held in a hash map, whose iteration order must never
@@ -97,13 +99,14 @@ public final class StateOverlay implements StateReads {
 
     /**
      * Returns the net growth of the underlying state in bytes, measured as in {@link #sizeInBytes}; negative if it shrinks. Records
-     * of idempotency keys do not count, since they expire.
+     * of idempotency keys count only if they are permanent.
      */
-    public long growth() {
+    public long growth(Parameters parameters) {
+        boolean countsKeys = ProtocolRule.PERMANENT_IDEMPOTENCY_KEYS.appliesTo(parameters);
         long growth = 0;
         for (Map.Entry<HashedKey, Optional<Bytes>> change : changes.entrySet()) {
             HashedKey key = change.getKey();
-            if (!IdempotencyTable.contains(key.key())) {
+            if (countsKeys || !IdempotencyTable.contains(key.key())) {
                 growth += sizeOf(key, change.getValue().orElse(null)) - sizeOf(key, below.get(key));
             }
         }

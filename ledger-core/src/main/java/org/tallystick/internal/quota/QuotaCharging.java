@@ -59,7 +59,7 @@ public final class QuotaCharging implements ChargingPolicy {
 
         @Override
         public Optional<Outcome> review(StateOverlay callState) {
-            growth = callState.growth();
+            growth = callState.growth(block.config().parameters());
             return quotas.stateExceeded(body, growth);
         }
 

@@ -21,6 +21,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
+import org.tallystick.model.Parameters;
 import org.tallystick.model.Transaction;
 
 class QuotaChargeTest {
@@ -78,7 +79,7 @@ class QuotaChargeTest {
         StateOverlay block = new StateOverlay(key -> null);
         block.put(HashedKey.of(StateKey.lane(SENDER, 0)), AccountValidator.encodeSequence(1));
 
-        assertThat(block.growth()).isEqualTo(QuotaCharge.laneGrowth(FIRST_OF_LANE));
+        assertThat(block.growth(Parameters.DEFAULT)).isEqualTo(QuotaCharge.laneGrowth(FIRST_OF_LANE));
         assertThat(QuotaCharge.laneGrowth(LATER)).isZero();
     }
 

@@ -12,8 +12,8 @@ import org.tallystick.support.Experimental;
 public interface LedgerOutbox {
     /**
      * Stores a call in the current database transaction, without contacting the ledger. After the commit, the application's
-     * account sends it until it is final, also after a restart. Calls are not ordered. One that is still pending after half of the
-     * idempotency key's lifetime is reported instead of sent.
+     * account sends it until it is final, also after a restart. Calls are not ordered. Below protocol 3, where idempotency keys
+     * expire, a call that is still pending after half of their lifetime is reported instead of sent.
      *
      * @param idempotencyKey unique among the account's writes, such as {@code "sale-4711"}; stored on-chain
      * @throws IllegalStateException if no transaction is active

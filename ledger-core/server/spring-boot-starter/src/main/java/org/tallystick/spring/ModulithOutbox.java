@@ -29,8 +29,11 @@ import org.tallystick.api.Metrics;
 import org.tallystick.api.RevertedException;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.Reason;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.members.QuotaRecords.StateQuotaExceeded;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
@@ -125,10 +128,15 @@ final class ModulithOutbox implements LedgerOutbox, SmartLifecycle, LedgerMeters
      * retries, a quarter for the last attempt's validity, and a quarter for the difference between the clocks.
      */
     private boolean isExpired(TargetEventPublication row) {
-        return isOlderThan(row, keyLifetime(entryOf(row)).dividedBy(2));
+        OutboxEntry entry = entryOf(row);
+        return entry.keyLifetimeMs() != OutboxEntry.PERMANENT
+                && isOlderThan(row, keyLifetime(entry).dividedBy(2));
     }
 
     private Duration validity(OutboxEntry entry) {
+        if (entry.keyLifetimeMs() == OutboxEntry.PERMANENT) {
+            return MAX_VALIDITY;
+        }
         Duration quarter = keyLifetime(entry).dividedBy(4);
         return quarter.compareTo(MAX_VALIDITY) < 0 ? quarter : MAX_VALIDITY;
     }
@@ -241,13 +249,13 @@ final class ModulithOutbox implements LedgerOutbox, SmartLifecycle, LedgerMeters
             });
         }
 
-        /** Completes the row of a final call, unless it has met a pause. Any other row stays for the next scan. */
+        /** Completes the row of a final call, unless it was blocked. Any other row stays for the next scan. */
         private void finish(Attempt attempt) {
             UUID id = attempt.row().getIdentifier();
             inFlight.remove(id);
             try {
                 SubmitResult result = attempt.result().join();
-                if (isPaused(result)) {
+                if (isBlocked(result)) {
                     postpone(attempt.row());
                     return;
                 }
@@ -266,7 +274,7 @@ final class ModulithOutbox implements LedgerOutbox, SmartLifecycle, LedgerMeters
             Duration age = Duration.between(row.getPublicationDate(), now());
             pausedUntil.put(row.getIdentifier(), now().plus(Collections.min(List.of(age, MAX_PAUSE_DELAY))));
             LOG.warn(
-                    "the call {} stays in the outbox while a contract is paused",
+                    "the call {} stays in the outbox while a contract is paused or the state quota is used up",
                     entryOf(row).key());
         }
     }
@@ -280,17 +288,22 @@ final class ModulithOutbox implements LedgerOutbox, SmartLifecycle, LedgerMeters
                 && done.receipt().outcome().returnValue().isEmpty()
                 && !(done.receipt().outcome() instanceof Outcome.Reverted reverted
                         && reverted.code().equals(Outcome.IDEMPOTENCY_KEY_REUSED));
-        return leavesKeyFree && !isPaused(result)
+        return leavesKeyFree && !isBlocked(result)
                 ? keyed.call(new BatchContract.CloseKey()).thenApply(closed -> result)
                 : CompletableFuture.completedFuture(result);
     }
 
-    /** An emergency stop, also of a callee, says nothing about the call itself. */
-    private static boolean isPaused(SubmitResult result) {
+    /** An emergency stop, also of a callee, says nothing about the call itself. A full state quota leaves no room to close its key. */
+    private static boolean isBlocked(SubmitResult result) {
+        return hasReverted(result, AccessContract.ID, AccessContract.Stopped.class)
+                || hasReverted(result, MembersContract.ID, StateQuotaExceeded.class);
+    }
+
+    private static boolean hasReverted(SubmitResult result, ContractId contract, Class<? extends Reason> reason) {
         return result instanceof SubmitResult.Final done
                 && done.receipt().outcome() instanceof Outcome.Reverted reverted
-                && reverted.contract().equals(AccessContract.ID)
-                && reverted.code().equals(AccessContract.Stopped.class.getSimpleName());
+                && reverted.contract().equals(contract)
+                && reverted.code().equals(reason.getSimpleName());
     }
 
     private void complete(TargetEventPublication row, SubmitResult result) {

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.model.Parameters;
 
 class IdempotencyTableTest {
     private static final int PER_CALL = 8;
@@ -26,7 +27,9 @@ class IdempotencyTableTest {
             ids.forEach(id -> table.put(id, new IdempotencyRecord(expiresAt, id, id, Bytes.EMPTY).encode()));
             table.enqueue(expiresAt, ids);
         }
-        assertThat(block.growth()).as("the growth that a state quota counts").isZero();
+        assertThat(block.growth(Parameters.DEFAULT))
+                .as("the growth that a state quota counts")
+                .isZero();
         table.removeExpired(time);
         chain.merge(block);
         return IntStream.range(0, records)
