@@ -16,6 +16,7 @@ import org.tallystick.crypto.KeyFileException.Kind;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.GitIgnore;
 
 /**
  * Stores named private keys in a passphrase-encrypted PKCS #12 file with owner-only permissions. A file is written once,
@@ -65,6 +66,7 @@ public final class KeyFile {
         byte[] content = Pkcs12.write(sorted, passphrase, random);
         try {
             AtomicFiles.createOwnerOnly(file, content, random);
+            GitIgnore.ifInRepository(file);
         } catch (FileAlreadyExistsException e) {
             throw new KeyFileException(Kind.EXISTS, "the key file " + file + " exists already; it was not changed", e);
         } catch (IOException e) {
@@ -130,7 +132,9 @@ public final class KeyFile {
     static SortedMap<String, PrivateKey> openOrCreate(
             Path file, Function<SecureRandom, Map<String, PrivateKey>> newKeys, char[] passphrase, Runnable onCreated) {
         try {
-            return openAll(file, passphrase);
+            SortedMap<String, PrivateKey> existing = openAll(file, passphrase);
+            GitIgnore.ifInRepository(file);
+            return existing;
         } catch (KeyFileException absent) {
             if (absent.kind() != Kind.NOT_FOUND) {
                 throw absent;

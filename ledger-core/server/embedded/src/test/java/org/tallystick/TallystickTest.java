@@ -55,6 +55,13 @@ class TallystickTest {
     }
 
     @Test
+    void theDirectoryIgnoresItself(@TempDir Path project) {
+        Tallystick.open(project.resolve("ledger")).close();
+
+        assertThat(project.resolve("ledger/.gitignore")).content().endsWith("\n*\n");
+    }
+
+    @Test
     void aDirectoryKeepsItsLedgerPrivatelyAndForOneOwnerAtATime() throws Exception {
         Hash asset;
         AccountId owner;

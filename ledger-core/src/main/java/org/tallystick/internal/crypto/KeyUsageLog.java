@@ -9,6 +9,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Map;
 import org.tallystick.model.Hash;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.GitIgnore;
 import org.tallystick.support.ThrottledLogger;
 
 /**
@@ -28,6 +29,7 @@ public record KeyUsageLog(Path keyFile) {
         try {
             AtomicFiles.replaceOwnerOnly(file(), out -> {});
             AtomicFiles.appendLine(file(), header());
+            GitIgnore.ifInRepository(file());
         } catch (IOException e) {
             LOG.warn(
                     "cannot create {}, so the first start of a ledger needs one more validator: {}",

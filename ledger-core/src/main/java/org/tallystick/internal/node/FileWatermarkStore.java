@@ -18,6 +18,7 @@ import org.tallystick.spi.storage.SigningWatermark;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.WatermarkStore;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.GitIgnore;
 
 /**
  * Stores each chain's watermark in a file named by the chain id. A file is created atomically, and then overwritten in place
@@ -82,6 +83,7 @@ public final class FileWatermarkStore implements WatermarkStore {
             } catch (NoSuchFileException e) {
                 if (!Files.isDirectory(directory)) {
                     AtomicFiles.createOwnerOnlyDirectory(directory);
+                    GitIgnore.ifInRepository(directory);
                 }
                 AtomicFiles.createOwnerOnly(
                         file, directory.resolve(chainId.toHex() + ".tmp"), out -> out.write(content));

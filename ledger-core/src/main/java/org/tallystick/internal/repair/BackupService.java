@@ -31,6 +31,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.GitIgnore;
 
 /** Writes and restores backups, one at a time. */
 public final class BackupService {
@@ -110,6 +111,7 @@ public final class BackupService {
         try (ChainView view = chain.view()) {
             AtomicFiles.createOwnerOnly(
                     file, draft, out -> Backup.write(view, FinalChain.SCHEMA_VERSION, nodeKey, out, isClosed));
+            GitIgnore.ifInRepository(file);
             return view.head().ref();
         }
     }

@@ -16,6 +16,7 @@ import org.tallystick.internal.crypto.RandomPassphrases;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.storage.KeyVault;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.GitIgnore;
 import org.tallystick.support.internal.LocalPaths;
 
 /**
@@ -101,6 +102,7 @@ public final class FileKeyVault implements KeyVault {
                 .array();
         Files.createDirectories(file.getParent());
         AtomicFiles.createOwnerOnly(file, content, JdkProvider.random());
+        GitIgnore.ifInRepository(file);
     }
 
     /** Derives keys from a passphrase, and caches the key for the salt used in new files. */

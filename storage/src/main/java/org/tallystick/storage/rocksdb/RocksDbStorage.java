@@ -17,6 +17,7 @@ import org.tallystick.spi.storage.StorageException;
 import org.tallystick.storage.internal.DirectoryLock;
 import org.tallystick.support.AtomicFiles;
 import org.tallystick.support.Experimental;
+import org.tallystick.support.GitIgnore;
 import org.tallystick.support.internal.Interrupts;
 import org.tallystick.support.internal.LocalPaths;
 
@@ -217,10 +218,12 @@ public final class RocksDbStorage implements Storage {
         if (!Files.isDirectory(directory)) { // a directory created by the host may have other uses
             AtomicFiles.createDirectories(directory);
             AtomicFiles.restrictToOwner(directory);
+            GitIgnore.ifInRepository(directory);
         }
         for (String name : List.of("db", "votes")) {
             AtomicFiles.createDirectories(directory.resolve(name));
             AtomicFiles.restrictToOwner(directory.resolve(name));
+            GitIgnore.ifInRepository(directory.resolve(name));
         }
     }
 

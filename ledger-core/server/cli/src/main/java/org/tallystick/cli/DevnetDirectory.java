@@ -19,6 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.crypto.KeyFile;
@@ -42,6 +43,7 @@ import org.tallystick.node.internal.setup.TestNetworkWriter;
 import org.tallystick.node.internal.setup.TestNetworkWriter.Node;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.GitIgnore;
 import org.tallystick.support.internal.FileModes;
 
 /**
@@ -87,9 +89,7 @@ final class DevnetDirectory implements AutoCloseable {
         DevnetJvm.requireEncodable(path.toString(), WindowsText.systemCodePage());
         if (given.isEmpty()) { // fails if another user has taken the name
             Files.createDirectory(path);
-        } else if (Files.exists(path)
-                && !isDevnet(path)
-                && !(Files.isDirectory(path) && AtomicFiles.namesIn(path).isEmpty())) {
+        } else if (Files.exists(path) && !isDevnet(path) && !DirectoryOwner.isUnused(path)) {
             throw Exit.USAGE.because(path + " is in use for something else; name a new or empty directory");
         }
         DirectoryOwner.makePrivate(path);
@@ -99,7 +99,22 @@ final class DevnetDirectory implements AutoCloseable {
             lock.close();
             throw Exit.IN_USE.because("a devnet runs in " + path + " already; stop it, or name another directory");
         }
+        GitIgnore.directory(
+                path, List.of(Setting.PASSPHRASE_FILE.preset(), ACCOUNTS_DIRECTORY), DevnetDirectory::isOwnEntry);
         return new DevnetDirectory(path, given.isEmpty(), lock);
+    }
+
+    private static boolean isOwnEntry(String name) {
+        return Stream.of(
+                        LOCK_FILE,
+                        LAUNCHER,
+                        TestNetworkWriter.GENESIS_FILE,
+                        NODE_PREFIX,
+                        DevnetInstructions.QUERY_FILE,
+                        DevnetJvm.ARGUMENT_FILE,
+                        "control",
+                        "engines")
+                .anyMatch(name::startsWith);
     }
 
     /** The name is short, since it is printed and limits the path of a socket. */

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.GitIgnore;
 import org.tallystick.support.internal.FileModes;
 
 /** Prevents a command from writing to a directory that belongs to another user. */
@@ -52,6 +53,11 @@ final class DirectoryOwner {
             throw Exit.USAGE.because("other users can write to " + directory
                     + ", and may have changed its files; name a new directory, or check them and run chmod 700 on it");
         }
+    }
+
+    /** Whether a path is a directory without entries, apart from the rules for Git, which {@code rm -r *} leaves behind. */
+    static boolean isUnused(Path path) throws IOException {
+        return Files.isDirectory(path) && AtomicFiles.namesIn(path).stream().allMatch(GitIgnore.FILE::equals);
     }
 
     /** The user of this process may have no name, as in a container. */

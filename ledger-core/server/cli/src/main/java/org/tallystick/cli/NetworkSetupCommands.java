@@ -52,6 +52,7 @@ import org.tallystick.node.internal.setup.SettingsTemplate;
 import org.tallystick.signers.DeviceSigner;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.GitIgnore;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -485,6 +486,7 @@ final class NetworkSetupCommands {
             }
             AtomicFiles.createOwnerOnly(
                     exported, Bytes.utf8(key.toPem(SecretAccess.granted())).toArray(), JdkProvider.random());
+            GitIgnore.ifInRepository(exported);
         }
     }
 }

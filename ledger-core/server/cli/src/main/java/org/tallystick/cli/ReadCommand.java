@@ -18,6 +18,7 @@ import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.GitIgnore;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -53,6 +54,7 @@ final class ReadCommand implements Remote {
             Path file = saved.get(part.name());
             if (file != null) {
                 AtomicFiles.createOwnerOnly(file, part.bytes(), JdkProvider.random());
+                GitIgnore.ifInRepository(file);
                 lines.add(part.name() + ": written to " + file + ", which erasure orders do not cover");
             } else if (part.isBlob()) {
                 lines.add(part.name() + ": a file; add --save " + part.name() + "=FILE");

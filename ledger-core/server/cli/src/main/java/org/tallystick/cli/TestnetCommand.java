@@ -21,6 +21,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.node.internal.setup.TestNetworkWriter;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.GitIgnore;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -123,9 +124,7 @@ final class TestnetCommand implements Local {
             throw Exit.USAGE.because("--engine-jar applies only to --for processes; leave out --for");
         } else if (basePort != null && platform == Platform.HELM) {
             throw Exit.USAGE.because("--base-port does not apply to pods, whose ports are fixed; leave it out");
-        } else if (Files.exists(directory)
-                && !(Files.isDirectory(directory)
-                        && AtomicFiles.namesIn(directory).isEmpty())) {
+        } else if (Files.exists(directory) && !DirectoryOwner.isUnused(directory)) {
             throw Exit.USAGE.because(directory + " is not an empty directory; choose a new one");
         }
     }
@@ -137,11 +136,13 @@ final class TestnetCommand implements Local {
         return writer.genesis(genesis -> contracts.forEach(code -> genesis.contract(ContractRef.of(code))));
     }
 
-    /** The directory was empty or absent, so everything in it is this command's. */
+    /** The directory was empty or absent, so everything in it is this command's, except any rules for Git. */
     private void deleteOutput(boolean keepsDirectory, Exception failure) {
         try {
             for (String entry : AtomicFiles.namesIn(directory)) {
-                AtomicFiles.deleteTree(directory.resolve(entry));
+                if (!(keepsDirectory && entry.equals(GitIgnore.FILE))) {
+                    AtomicFiles.deleteTree(directory.resolve(entry));
+                }
             }
             if (!keepsDirectory) {
                 Files.delete(directory);

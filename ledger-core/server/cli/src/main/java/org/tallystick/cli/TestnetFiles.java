@@ -22,6 +22,7 @@ import org.tallystick.cli.TestnetLayout.TestnetNode;
 import org.tallystick.internal.crypto.RandomPassphrases;
 import org.tallystick.node.Setting;
 import org.tallystick.node.internal.setup.TestNetworkWriter;
+import org.tallystick.support.GitIgnore;
 import org.tallystick.support.internal.FileModes;
 
 /**
@@ -43,7 +44,8 @@ final class TestnetFiles {
     TestnetFiles(Path directory, TestnetLayout layout, String image) {
         Matcher imageParts = IMAGE.matcher(image);
         if (!imageParts.matches()) {
-            throw Exit.USAGE.because("give --image as REPOSITORY[:TAG], such as registry.example/tallystick:0.11.0-SNAPSHOT");
+            throw Exit.USAGE.because(
+                    "give --image as REPOSITORY[:TAG], such as registry.example/tallystick:0.11.0-SNAPSHOT");
         }
         this.directory = directory;
         this.layout = layout;
@@ -163,6 +165,7 @@ final class TestnetFiles {
         for (TestnetNode node : layout.nodes()) {
             objects.append(kubernetesObject("Secret", node.host(), directory.resolve(node.name()), keys));
         }
+        GitIgnore.entry(directory, "secrets.yaml");
         writePrivate("secrets.yaml", objects.toString());
         writePublic("values.yaml", render("values.yaml.txt", Map.of("sets", eachNode(", ", TestnetNode::host))));
     }

@@ -27,6 +27,7 @@ import org.tallystick.gateway.bootstrap.HttpPort;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
+import org.tallystick.node.internal.NodeGitIgnore;
 import org.tallystick.node.internal.tenant.HostExecutors;
 import org.tallystick.node.internal.tenant.HostLink;
 import org.tallystick.node.internal.tenant.HostRef;
@@ -211,6 +212,7 @@ public final class NodeHost implements AutoCloseable {
             settings.createKeys();
         }
         HostTls tls = new HostTls(settings.identity().nodeKey(), settings.secret(Setting.PASSPHRASE_FILE));
+        NodeGitIgnore.write(settings);
         registry = own(TenantRegistry.open(settings.file("register"), settings.text(Setting.HOST_LISTEN)));
         resources = own(new SharedResources(settings, additions));
         own(threads);

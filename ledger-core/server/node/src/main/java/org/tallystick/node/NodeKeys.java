@@ -24,6 +24,7 @@ import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.crypto.RandomPassphrases;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
+import org.tallystick.node.internal.NodeGitIgnore;
 import org.tallystick.signers.DeviceException;
 import org.tallystick.signers.DeviceSigner;
 import org.tallystick.support.AtomicFiles;
@@ -111,6 +112,7 @@ final class NodeKeys {
     /** Creates the node's key file if it is missing. It includes a voting key unless that is in an HSM or Vault. */
     Identity createIdentity() {
         createDirectory();
+        NodeGitIgnore.write(settings);
         Path file = settings.path(Setting.KEYS);
         if (votingDevice().isPresent() && !Files.exists(file)) {
             KeyFile.create(file, NODE_KEY, PrivateKey.generate(JdkProvider.random()), passphraseForNewFile());

@@ -56,6 +56,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 import org.tallystick.node.internal.DefaultLedger;
+import org.tallystick.node.internal.NodeGitIgnore;
 import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.projection.SqlProjection;
@@ -550,6 +551,9 @@ public final class NodeSettings implements AutoCloseable {
         NettyTransport transport = transport();
         NodeDisk disk = NodeDisk.of(this);
         retention(); // validate before creating the network
+        if (hasLedger()) {
+            NodeGitIgnore.write(this);
+        }
         if (flag(Setting.DEVELOPMENT) && !hasLedger()) {
             createKeys();
             Genesis.Builder genesisBuilder =

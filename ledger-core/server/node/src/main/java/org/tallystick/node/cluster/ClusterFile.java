@@ -20,7 +20,7 @@ import org.tallystick.support.AtomicFiles;
  * @param ports on which the nodes listen for their peers, by index
  */
 record ClusterFile(ClusterKeys keys, List<String> names, List<String> governors, List<Integer> ports) {
-    private static final String NAME = "local-cluster.properties";
+    static final String NAME = "local-cluster.properties";
 
     static boolean existsIn(Path directory) {
         return Files.exists(directory.resolve(NAME));

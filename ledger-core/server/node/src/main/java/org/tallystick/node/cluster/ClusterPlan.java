@@ -20,6 +20,7 @@ import org.tallystick.node.internal.setup.TestNetworkWriter;
 import org.tallystick.node.internal.setup.TestNetworkWriter.Role;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.GitIgnore;
 
 /** Holds the options of a {@link LocalCluster.Builder} and creates the network from them. */
 final class ClusterPlan {
@@ -44,6 +45,8 @@ final class ClusterPlan {
         }
         ClusterFile file = isNew ? newFile(ports) : resumedFile(directory, ports);
         Files.createDirectories(directory);
+        GitIgnore.directory(
+                directory, List.of(ClusterFile.NAME, TestNetworkWriter.GENESIS_FILE), file.names()::contains);
         file.save(directory); // first, so that an interrupted creation can be resumed
         if (Files.exists(genesis)) {
             updateSettings(directory, file);

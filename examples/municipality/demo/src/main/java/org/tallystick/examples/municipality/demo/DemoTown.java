@@ -41,6 +41,7 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.GitIgnore;
 
 /**
  * A local demo network: one node and standalone node directory for each organisation in a {@link DemoTopology}. Has all
@@ -76,6 +77,10 @@ public final class DemoTown implements AutoCloseable {
 
     /** The subdirectory where libraries extract their native code, which a killed process leaves behind. */
     public static final String NATIVE = "native";
+
+    /** What the town keeps beside the directories of its nodes and the files of their cluster. */
+    private static final List<String> OWN_ENTRIES =
+            List.of("lock", SharedClock.FILE, NATIVE, "brand", "bank-connector", "print-service");
 
     /** A Wednesday morning, well clear of day, month and year boundaries and of daylight saving changes. */
     private static final Instant START_TIME = Instant.parse("2026-05-13T07:00:00Z");
@@ -122,6 +127,7 @@ public final class DemoTown implements AutoCloseable {
             if (lock.tryLock() == null) {
                 throw new IOException("another process is running the town in " + directory + "; stop it first");
             }
+            GitIgnore.directory(this.directory, OWN_ENTRIES, topology.ids()::contains);
             this.clock = new SharedClock(this.directory);
             this.bootstrap = DemoBootstrap.in(this.directory, topology, clock.instant());
             this.cluster = bootstrap.cluster();

@@ -16,7 +16,7 @@ import java.time.InstantSource;
 /** System time plus an offset in a memory-mapped file, so that the clocks of several processes advance together. */
 public final class SharedClock implements InstantSource {
     private static final VarHandle LONGS = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
-    private static final String FILE = "clock";
+    static final String FILE = "clock";
 
     private final ByteBuffer offset;
 

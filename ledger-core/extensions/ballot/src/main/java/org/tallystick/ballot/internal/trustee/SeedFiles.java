@@ -18,6 +18,7 @@ import org.tallystick.crypto.SecretAccess;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Bytes;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.GitIgnore;
 import org.tallystick.support.internal.Interrupts;
 
 /**
@@ -85,6 +86,7 @@ final class SeedFiles {
                 pollsIn(directory).stream().noneMatch(poll::equalsIgnoreCase),
                 "the id differs only in case from that of a poll whose seed it stores");
         AtomicFiles.createOwnerOnlyDirectory(directory);
+        GitIgnore.ifInRepository(directory);
         write(use);
         TrusteeSeed made = TrusteeSeed.random();
         AtomicFiles.createOwnerOnly(
