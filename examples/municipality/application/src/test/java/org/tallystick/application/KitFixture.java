@@ -132,6 +132,7 @@ public final class KitFixture implements AutoCloseable {
                     .limit(node == 0 ? custodianCount : custodians.size())
                     .toList();
             Mandate mandate = new Mandate(cluster.name(node), account(node, KitOptions.SERVICE), own)
+                    .cancellableWithin(0)
                     .signIn(account(node, "sign-in"), STAFF_ROLES.toArray(String[]::new))
                     .office(STAFF_ROLES.get(0));
             for (int other = 1; node == 0 && other < cluster.size(); other++) {

@@ -45,6 +45,7 @@ public final class Mandate {
     /** The retention period of a draft that no order adopts: twice the maximum lifetime of an order. */
     public static final int DRAFT_DAYS = 60;
 
+    private static final int DEFAULT_CANCELLATION_HOURS = 72;
     private static final int SEVEN_YEARS_IN_DAYS = 2_557;
 
     private final String organisation;
@@ -54,7 +55,7 @@ public final class Mandate {
     private final List<Call<?>> grants = new ArrayList<>();
     private List<PublicKey> listedCustodians;
     private int days = SEVEN_YEARS_IN_DAYS;
-    private int cancellationHours;
+    private int cancellationHours = DEFAULT_CANCELLATION_HOURS;
 
     /**
      * Creates a mandate for a ledger with members. The service account is admitted, becomes clerk, and may read all dossiers.
@@ -146,7 +147,7 @@ public final class Mandate {
         return this;
     }
 
-    /** Sets the period, in hours, during which the erasure of a private dossier can be cancelled. By default there is none. */
+    /** Sets the period, in hours, during which the erasure of a private dossier can be cancelled. Default: 72; 0 for none. */
     public Mandate cancellableWithin(int hours) {
         cancellationHours = hours;
         return this;

@@ -21,7 +21,6 @@ class MandateTest {
 
     private final List<Call<?>> calls = new Mandate("town", SERVICE, List.of())
             .retainFor(400)
-            .cancellableWithin(72)
             .office("officer", "payer")
             .calls();
 
@@ -56,7 +55,7 @@ class MandateTest {
     }
 
     @Test
-    void onlyTheErasureOfPrivateDossiersWaits() {
+    void byDefaultTheErasureOfPrivateDossiersWaitsThreeDays() {
         assertThat(all(AttachmentRecords.SetClass.class).map(AttachmentRecords.SetClass::cancellationHours))
                 .containsExactly(72, 72, 0, 0, 72);
     }
