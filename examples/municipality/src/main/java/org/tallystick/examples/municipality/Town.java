@@ -120,10 +120,15 @@ public final class Town {
         return kit.organisation().equals(kit.responsible());
     }
 
-    /** Rejects the operation if the event logs have gaps, as on a node that started from a snapshot. */
-    public void requireAllEvents() {
+    /** Whether the event logs have no gaps, unlike those of a node that started from a snapshot. */
+    public boolean hasAllEvents() {
         String gaps = "select skipped_blocks from ledger_position where skipped_blocks > 0";
-        Operation.require(kit.lists().select(gaps, row -> row.getLong(1)).isEmpty(), "EventsMissing");
+        return kit.lists().select(gaps, row -> row.getLong(1)).isEmpty();
+    }
+
+    /** Rejects the operation unless this node {@linkplain #hasAllEvents has all events}. */
+    public void requireAllEvents() {
+        Operation.require(hasAllEvents(), "EventsMissing");
     }
 
     /**

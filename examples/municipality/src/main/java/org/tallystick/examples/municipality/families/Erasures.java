@@ -52,6 +52,9 @@ record Erasures(Town town) {
     List<Obstacle> obstacles(Version<Household> version) {
         RightQueries lists = new RightQueries(town);
         Set<Obstacle> found = new LinkedHashSet<>();
+        if (!town.hasAllEvents()) { // a recent use may be among them
+            found.add(new Obstacle("EventsMissing", Optional.empty()));
+        }
         List<Instant> uses = new ArrayList<>(redirections(version));
         for (AccountId id : version.value().rights()) {
             town.kit().query(new RightOf(id)).ifPresent(right -> {

@@ -134,6 +134,15 @@ class ErasuresTest {
     }
 
     @Test
+    void aNodeWithoutAllEventsErasesNoFamilySinceItCouldMissARecentUse() {
+        block();
+        town.skipEvents();
+
+        assertThat(town.officer(new ErasureObstacles(family.id()))).containsExactly(lasting("EventsMissing"));
+        town.rejects("EventsMissing", new EraseFamily(family.id()));
+    }
+
+    @Test
     void nothingIsErasedIfTheDossierGotAVersionWhileTheOrderWaited() {
         setMailAddressOnPhone();
         block();
