@@ -16,11 +16,17 @@ import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
+import org.tallystick.model.Parameters;
 
 @Timeout(300)
 @Tag("smoke")
 class TownSkeletonIT {
     private final DemoTown town = SharedTown.get();
+
+    @Test
+    void aNewTownHasTheNewestProtocol() {
+        assertThat(town.ledger().genesis().parameters().protocol()).isEqualTo(Parameters.MAX_PROTOCOL);
+    }
 
     @Test
     void aKnownShopIsAdmittedToANewSchemeInWhichAPhoneIsActivated() {
