@@ -34,18 +34,24 @@ public final class AppendOnlyLog {
     private final String name;
     private final Optional<AccountClient> writer;
     private final Optional<String> idempotencyKey;
+    private final ExpectedOwner expectedOwner;
 
     AppendOnlyLog(LedgerClient ledger, String name) {
-        this(ledger, name, Optional.empty(), Optional.empty());
+        this(ledger, name, Optional.empty(), Optional.empty(), ExpectedOwner.ANY);
     }
 
     private AppendOnlyLog(
-            LedgerClient ledger, String name, Optional<AccountClient> writer, Optional<String> idempotencyKey) {
+            LedgerClient ledger,
+            String name,
+            Optional<AccountClient> writer,
+            Optional<String> idempotencyKey,
+            ExpectedOwner expectedOwner) {
         this.ledger = ledger;
         this.name = StoreRecords.requireName(name);
         this.writer = writer.map(
                 account -> idempotencyKey.map(account::withIdempotencyKey).orElse(account));
         this.idempotencyKey = idempotencyKey;
+        this.expectedOwner = expectedOwner;
     }
 
     /** The name of the log. */
@@ -55,7 +61,15 @@ public final class AppendOnlyLog {
 
     /** Returns the same log, with the account that signs its writes. An idempotency key is kept. */
     public AppendOnlyLog as(AccountClient account) {
-        return new AppendOnlyLog(ledger, name, Optional.of(account), idempotencyKey);
+        return new AppendOnlyLog(ledger, name, Optional.of(account), idempotencyKey, expectedOwner);
+    }
+
+    /**
+     * Returns the same log, whose reads, proofs and subscriptions fail with {@link LedgerException} if an account other than
+     * this one owns it. Use it to read another member's log, since any member can take a free name. Each read costs a second query.
+     */
+    public AppendOnlyLog ownedBy(AccountId owner) {
+        return new AppendOnlyLog(ledger, name, writer, idempotencyKey, new ExpectedOwner(Optional.of(owner)));
     }
 
     /**
@@ -65,7 +79,7 @@ public final class AppendOnlyLog {
      * @throws IllegalStateException if this handle has no account
      */
     public AppendOnlyLog withIdempotencyKey(String key) {
-        return new AppendOnlyLog(ledger, name, Optional.of(writer()), Optional.of(key));
+        return new AppendOnlyLog(ledger, name, Optional.of(writer()), Optional.of(key), expectedOwner);
     }
 
     /**
@@ -103,7 +117,7 @@ public final class AppendOnlyLog {
 
     /** Returns the entry at an index; empty if there is none yet. */
     public CompletableFuture<Optional<LogEntry>> get(long index) {
-        return ledger.query(new LogContract.Get(name, index));
+        return checked(ledger.query(new LogContract.Get(name, index)));
     }
 
     /**
@@ -113,12 +127,12 @@ public final class AppendOnlyLog {
      * @param limit from 1 to {@link StoreRecords#MAX_PAGE_SIZE}; a page of large entries is shorter
      */
     public CompletableFuture<LogContract.Page> read(long from, int limit) {
-        return ledger.query(new LogContract.Read(name, from, limit));
+        return checked(ledger.query(new LogContract.Read(name, from, limit)));
     }
 
     /** Returns the number of entries, which is also the index of the next one; 0 if the log does not exist. */
     public CompletableFuture<Long> size() {
-        return ledger.query(new LogContract.SizeOf(name));
+        return checked(ledger.query(new LogContract.SizeOf(name)));
     }
 
     /**
@@ -152,7 +166,8 @@ public final class AppendOnlyLog {
         return ledger.query(new LogContract.PathTo(name, index)).thenCompose(found -> {
             LogContract.EntryPath path =
                     found.orElseThrow(() -> new LedgerException("there is no entry " + index + " in the log " + name));
-            return ledger.prove(start.apply(ProofRequest.value(LogContract.ID, LogEntryProof.stateKey(name, path))))
+            return checked(ledger.prove(
+                            start.apply(ProofRequest.value(LogContract.ID, LogEntryProof.stateKey(name, path)))))
                     .thenApply(result -> LogEntryProof.assemble(name, index, path, result.resultOrThrow()));
         });
     }
@@ -167,6 +182,14 @@ public final class AppendOnlyLog {
         return send(new LogContract.SetWriter(name, account, true));
     }
 
+    /**
+     * Accepts the owner of this log, which an account must do once before it writes to that of another organisation. It lasts
+     * while that account, or another of its organisation, is the owner. Reverts if the account is not the owner. Needs protocol 3.
+     */
+    public CompletableFuture<Void> acceptOwner(AccountId owner) {
+        return send(new LogContract.AcceptOwner(name, owner));
+    }
+
     /** Undoes {@link #allow}. The account's entries stay. */
     public CompletableFuture<Void> revoke(AccountId account) {
         return send(new LogContract.SetWriter(name, account, false));
@@ -177,9 +200,16 @@ public final class AppendOnlyLog {
         return send(new LogContract.SetOpen(name, open));
     }
 
-    /** Makes another account the owner. The previous owner may then append only if it is allowed to. */
+    /**
+     * Makes another account the owner; one of another organisation must have {@linkplain #acceptOwner accepted} this one. The
+     * previous owner may then append only if it is allowed to.
+     */
     public CompletableFuture<Void> transferTo(AccountId owner) {
         return send(new LogContract.SetOwner(name, owner));
+    }
+
+    private <T> CompletableFuture<T> checked(CompletableFuture<T> read) {
+        return expectedOwner.check(read, this, this::access);
     }
 
     private <R> CompletableFuture<R> send(Call<R> call) {

@@ -3,6 +3,7 @@ package org.tallystick.api;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.store.Content;
@@ -14,6 +15,7 @@ import org.tallystick.contract.store.StoreRecords;
 import org.tallystick.contract.store.WriteAccess;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.LedgerException;
 import org.tallystick.proof.KeyValueProof;
 import org.tallystick.support.internal.StoreListener;
 
@@ -43,18 +45,24 @@ public final class KeyValueStore {
     private final String name;
     private final Optional<AccountClient> writer;
     private final Optional<String> idempotencyKey;
+    private final ExpectedOwner expectedOwner;
 
     KeyValueStore(LedgerClient ledger, String name) {
-        this(ledger, name, Optional.empty(), Optional.empty());
+        this(ledger, name, Optional.empty(), Optional.empty(), ExpectedOwner.ANY);
     }
 
     private KeyValueStore(
-            LedgerClient ledger, String name, Optional<AccountClient> writer, Optional<String> idempotencyKey) {
+            LedgerClient ledger,
+            String name,
+            Optional<AccountClient> writer,
+            Optional<String> idempotencyKey,
+            ExpectedOwner expectedOwner) {
         this.ledger = ledger;
         this.name = StoreRecords.requireName(name);
         this.writer = writer.map(
                 account -> idempotencyKey.map(account::withIdempotencyKey).orElse(account));
         this.idempotencyKey = idempotencyKey;
+        this.expectedOwner = expectedOwner;
     }
 
     /** The name of the store. */
@@ -64,7 +72,15 @@ public final class KeyValueStore {
 
     /** Returns the same store, with the account that signs its writes. An idempotency key is kept. */
     public KeyValueStore as(AccountClient account) {
-        return new KeyValueStore(ledger, name, Optional.of(account), idempotencyKey);
+        return new KeyValueStore(ledger, name, Optional.of(account), idempotencyKey, expectedOwner);
+    }
+
+    /**
+     * Returns the same store, whose reads, proofs and subscriptions fail with {@link LedgerException} if an account other than
+     * this one owns it. Use it to read another member's store, since any member can take a free name. Each read costs a second query.
+     */
+    public KeyValueStore ownedBy(AccountId owner) {
+        return new KeyValueStore(ledger, name, writer, idempotencyKey, new ExpectedOwner(Optional.of(owner)));
     }
 
     /**
@@ -74,7 +90,7 @@ public final class KeyValueStore {
      * @throws IllegalStateException if this handle has no account
      */
     public KeyValueStore withIdempotencyKey(String key) {
-        return new KeyValueStore(ledger, name, Optional.of(writer()), Optional.of(key));
+        return new KeyValueStore(ledger, name, Optional.of(writer()), Optional.of(key), expectedOwner);
     }
 
     /** Sets a key to a text, such as JSON, and returns its new {@linkplain KeyValue#version() version}. */
@@ -119,7 +135,7 @@ public final class KeyValueStore {
 
     /** Returns a key with its value and version; empty if it does not exist. */
     public CompletableFuture<Optional<KeyValue>> get(String key) {
-        return ledger.query(new KeyValueContract.Get(name, key));
+        return checked(ledger.query(new KeyValueContract.Get(name, key)));
     }
 
     /**
@@ -127,9 +143,9 @@ public final class KeyValueStore {
      * {@link LedgerClient#valueAsOf(HistoryQuery, AsOf)} does.
      */
     public CompletableFuture<Optional<KeyValue>> get(String key, AsOf asOf) {
-        return ledger.valueAsOf(historyQuery(key), asOf)
+        return checked(ledger.valueAsOf(historyQuery(key), asOf)
                 .thenApply(found -> found.map(entry -> new KeyValue(
-                        key, entry.content(), entry.version(), entry.owner(), entry.sender(), entry.time())));
+                        key, entry.content(), entry.version(), entry.owner(), entry.sender(), entry.time()))));
     }
 
     /**
@@ -139,7 +155,7 @@ public final class KeyValueStore {
      * @param limit from 1 to {@link StoreRecords#MAX_PAGE_SIZE}; a page of large values is shorter
      */
     public CompletableFuture<KeyValueContract.Page> list(String prefix, int limit) {
-        return ledger.query(new KeyValueContract.ListKeys(name, prefix, Optional.empty(), limit));
+        return checked(ledger.query(new KeyValueContract.ListKeys(name, prefix, Optional.empty(), limit)));
     }
 
     /**
@@ -148,12 +164,12 @@ public final class KeyValueStore {
      * @param after the {@code next} of the previous page
      */
     public CompletableFuture<KeyValueContract.Page> list(String prefix, String after, int limit) {
-        return ledger.query(new KeyValueContract.ListKeys(name, prefix, Optional.of(after), limit));
+        return checked(ledger.query(new KeyValueContract.ListKeys(name, prefix, Optional.of(after), limit)));
     }
 
     /** Returns the newest changes of a key, including deletions; see {@link LedgerClient#history(HistoryQuery)}. */
     public CompletableFuture<KeyHistory<KeyValueContract.Entry>> history(String key) {
-        return ledger.history(historyQuery(key));
+        return checked(ledger.history(historyQuery(key)));
     }
 
     /**
@@ -162,7 +178,7 @@ public final class KeyValueStore {
      * @param after the {@code next} of the previous page
      */
     public CompletableFuture<KeyHistory<KeyValueContract.Entry>> history(String key, String after) {
-        return ledger.history(historyQuery(key).after(after));
+        return checked(ledger.history(historyQuery(key).after(after)));
     }
 
     private HistoryQuery<KeyValueContract.Entry> historyQuery(String key) {
@@ -181,8 +197,12 @@ public final class KeyValueStore {
     public EventSubscription subscribe(String prefix, ChainCursor from, Consumer<FinalEvent<KeyChanged>> listener) {
         Objects.requireNonNull(prefix, "prefix");
         Objects.requireNonNull(listener, "listener");
+        AtomicBoolean isOwnerChecked = new AtomicBoolean();
         return ledger.subscribe(KeyChanged.class, from, new StoreListener<>(name, prefix, change -> {
             if (change.event().store().equals(name) && change.event().key().startsWith(prefix)) {
+                if (!isOwnerChecked.getAndSet(true)) {
+                    checked(CompletableFuture.completedFuture(change)).join();
+                }
                 listener.accept(change);
             }
         }));
@@ -192,11 +212,11 @@ public final class KeyValueStore {
      * Creates a proof of a key's current value or of its absence, which anyone can {@linkplain KeyValueProof#verify verify}
      * offline. Does not verify it.
      *
-     * @return fails with {@link org.tallystick.model.LedgerException} if no proof is available
+     * @return fails with {@link LedgerException} if no proof is available
      */
     public CompletableFuture<KeyValueProof> prove(String key) {
-        return ledger.prove(ProofRequest.value(KeyValueContract.ID, KeyValueProof.stateKey(name, key)))
-                .thenApply(result -> KeyValueProof.of(name, key, result.resultOrThrow()));
+        return checked(ledger.prove(ProofRequest.value(KeyValueContract.ID, KeyValueProof.stateKey(name, key)))
+                .thenApply(result -> KeyValueProof.of(name, key, result.resultOrThrow())));
     }
 
     /** Returns the owner and the writers; empty if no account has written to this name. */
@@ -209,6 +229,14 @@ public final class KeyValueStore {
         return send(new KeyValueContract.SetWriter(name, account, true));
     }
 
+    /**
+     * Accepts the owner of this store, which an account must do once before it writes to that of another organisation. It lasts
+     * while that account, or another of its organisation, is the owner. Reverts if the account is not the owner. Needs protocol 3.
+     */
+    public CompletableFuture<Void> acceptOwner(AccountId owner) {
+        return send(new KeyValueContract.AcceptOwner(name, owner));
+    }
+
     /** Undoes {@link #allow}. The account's keys stay, and it can no longer change them. */
     public CompletableFuture<Void> revoke(AccountId account) {
         return send(new KeyValueContract.SetWriter(name, account, false));
@@ -219,9 +247,16 @@ public final class KeyValueStore {
         return send(new KeyValueContract.SetOpen(name, open));
     }
 
-    /** Makes another account the owner of the store. The keys keep their owners. */
+    /**
+     * Makes another account the owner of the store; one of another organisation must have {@linkplain #acceptOwner accepted}
+     * this one. The keys keep their owners.
+     */
     public CompletableFuture<Void> transferTo(AccountId owner) {
         return send(new KeyValueContract.SetOwner(name, owner));
+    }
+
+    private <T> CompletableFuture<T> checked(CompletableFuture<T> read) {
+        return expectedOwner.check(read, this, this::access);
     }
 
     private <R> CompletableFuture<R> send(Call<R> call) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.Tallystick;
+import org.tallystick.api.AccountClient;
 import org.tallystick.api.AppendOnlyLog;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.KeyValueStore;
@@ -55,7 +56,12 @@ class StoresGuideTest {
             AccountId partner = ledger.account(key).id();
             AppendOnlyLog log = ledger.log("audit");
             log.allow(partner).join();
+            AccountClient account = ledger.account(key);
+            AccountId owner = ledger.account().id();
+            ledger.log("audit").as(account).acceptOwner(owner).join();
             assertThat(appendAs(ledger, key)).isOne();
+            long size = ledger.log("audit").ownedBy(owner).size().join();
+            assertThat(size).isEqualTo(2);
 
             Bytes file = ledger.log("audit").prove(0).join().toBytes();
             proof = file;

@@ -25,6 +25,7 @@ import org.tallystick.contract.StateReader;
 import org.tallystick.contract.store.StoreRecords.Name;
 import org.tallystick.contract.store.StoreRecords.Writer;
 import org.tallystick.internal.contract.ActionTracker;
+import org.tallystick.internal.contract.SinceProtocol;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.text.TextBounds;
 import org.tallystick.model.AccountId;
@@ -247,6 +248,21 @@ public final class KeyValueContract extends RecordContract {
         }
     }
 
+    /**
+     * Accepts the owner of a store, which the sender must do before it writes to that of another organisation. Reverts if the
+     * account is not the owner.
+     */
+    @Label(in = "en", value = "Accept {owner} as the owner of the store {store}.")
+    @Label(in = "nl", value = "Accepteer {owner} als eigenaar van de opslag {store}.")
+    @Experimental
+    @SinceProtocol(3)
+    public record AcceptOwner(@MaxBytes(MAX_NAME) String store, AccountId owner) implements Call<Void> {
+        /** Checks the name. */
+        public AcceptOwner {
+            requireName(store);
+        }
+    }
+
     /** Returns a key with its value; empty if it does not exist. */
     public record Get(
             @MaxBytes(MAX_NAME) String store,
@@ -356,9 +372,9 @@ public final class KeyValueContract extends RecordContract {
 
     private final StateMap<Key, Entry> entries = table("entries", Key.class, Entry.class);
     private final StateMap<Name, Long> versions = unorderedTable("versions", Name.class, Long.class);
-    private final WriteAccessRules access =
-            new WriteAccessRules(unorderedTable("stores", Name.class, WriteAccess.class));
+    private final StateMap<Name, WriteAccess> accessByName = unorderedTable("stores", Name.class, WriteAccess.class);
     private final BatchOrder batchOrder = new BatchOrder(unorderedTable("batches", Writer.class, Hash.class));
+    private final WriteAccessRules access;
 
     /** Creates the first version. Instances are stateless. */
     public KeyValueContract() {
@@ -369,6 +385,7 @@ public final class KeyValueContract extends RecordContract {
     @Experimental
     public KeyValueContract(int version) {
         super(ID.name(), version);
+        access = new WriteAccessRules(accessByName, version == 1 ? Optional.empty() : Optional.of(addAcceptances()));
         labels("en", StoreLabels.ENGLISH + StoreLabels.KEY_VALUE_ENGLISH);
         labels("nl", StoreLabels.DUTCH + StoreLabels.KEY_VALUE_DUTCH);
         call(Put.class, this::put);
@@ -383,6 +400,15 @@ public final class KeyValueContract extends RecordContract {
         query(Get.class, (query, state) -> find(state, new Key(query.store(), query.key())));
         query(ListKeys.class, this::list);
         query(AccessTo.class, (query, state) -> access.find(state, query.store()));
+    }
+
+    /** Registers what version 2 adds. */
+    private OwnerAcceptances addAcceptances() {
+        labels("nl", StoreLabels.ACCEPTANCE_DUTCH);
+        voidCall(AcceptOwner.class, (call, context) -> access.acceptOwner(context, call.store(), call.owner()));
+        return new OwnerAcceptances(
+                unorderedTable("acceptedOwners", Writer.class, AccountId.class),
+                unorderedTable("initialAccess", Name.class, WriteAccess.class));
     }
 
     /** Returns the table of keys and values, for proofs and histories. */

@@ -23,6 +23,7 @@ import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.store.StoreRecords.Name;
 import org.tallystick.contract.store.StoreRecords.Writer;
+import org.tallystick.internal.contract.SinceProtocol;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.merkle.MerkleProofs;
 import org.tallystick.internal.merkle.MerkleTree;
@@ -190,6 +191,21 @@ public final class LogContract extends RecordContract {
         }
     }
 
+    /**
+     * Accepts the owner of a log, which the sender must do before it writes to that of another organisation. Reverts if the
+     * account is not the owner.
+     */
+    @Label(in = "en", value = "Accept {owner} as the owner of the log {log}.")
+    @Label(in = "nl", value = "Accepteer {owner} als eigenaar van het logboek {log}.")
+    @Experimental
+    @SinceProtocol(3)
+    public record AcceptOwner(@MaxBytes(MAX_NAME) String log, AccountId owner) implements Call<Void> {
+        /** Checks the name. */
+        public AcceptOwner {
+            requireName(log);
+        }
+    }
+
     /** Returns an entry; empty if the log has none at that index. */
     public record Get(@MaxBytes(MAX_NAME) String log, long index) implements Query<Optional<LogEntry>> {
         /** Checks the name and the index. */
@@ -327,8 +343,9 @@ public final class LogContract extends RecordContract {
     private final StateMap<Position, Entries> entries = unorderedTable("entries", Position.class, Entries.class);
     private final StateMap<SegmentKey, Segment> segments = unorderedTable("segments", SegmentKey.class, Segment.class);
     private final StateMap<Name, Size> sizes = unorderedTable("sizes", Name.class, Size.class);
-    private final WriteAccessRules access = new WriteAccessRules(unorderedTable("logs", Name.class, WriteAccess.class));
+    private final StateMap<Name, WriteAccess> accessByName = unorderedTable("logs", Name.class, WriteAccess.class);
     private final BatchOrder batchOrder = new BatchOrder(unorderedTable("batches", Writer.class, Hash.class));
+    private final WriteAccessRules access;
 
     /** Creates the first version. Instances are stateless. */
     public LogContract() {
@@ -339,6 +356,7 @@ public final class LogContract extends RecordContract {
     @Experimental
     public LogContract(int version) {
         super(ID.name(), version);
+        access = new WriteAccessRules(accessByName, version == 1 ? Optional.empty() : Optional.of(addAcceptances()));
         labels("en", StoreLabels.ENGLISH + StoreLabels.LOG_ENGLISH);
         labels("nl", StoreLabels.DUTCH + StoreLabels.LOG_DUTCH);
         call(Append.class, this::append);
@@ -356,6 +374,15 @@ public final class LogContract extends RecordContract {
         query(Read.class, this::read);
         query(SizeOf.class, (query, state) -> sizeOf(state, query.log()).entries());
         query(AccessTo.class, (query, state) -> access.find(state, query.log()));
+    }
+
+    /** Registers what version 2 adds. */
+    private OwnerAcceptances addAcceptances() {
+        labels("nl", StoreLabels.ACCEPTANCE_DUTCH);
+        voidCall(AcceptOwner.class, (call, context) -> access.acceptOwner(context, call.log(), call.owner()));
+        return new OwnerAcceptances(
+                unorderedTable("acceptedOwners", Writer.class, AccountId.class),
+                unorderedTable("initialAccess", Name.class, WriteAccess.class));
     }
 
     /** Returns the table with the content of the segments. */

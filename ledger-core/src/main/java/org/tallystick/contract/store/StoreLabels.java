@@ -40,6 +40,13 @@ final class StoreLabels {
             writers = schrijvers
             """;
 
+    static final String ACCEPTANCE_DUTCH = """
+            acceptOwner = eigenaar accepteren
+            acceptedOwners = geaccepteerde eigenaren
+            initialAccess = oorspronkelijke toegang
+            organisation = organisatie
+            """;
+
     static final String LOG_ENGLISH = """
             get = look up an entry
             pathTo = path to an entry

@@ -1,10 +1,13 @@
 package org.tallystick.contract.store;
 
+import java.util.Optional;
 import org.tallystick.contract.Label;
 import org.tallystick.contract.Reason;
+import org.tallystick.internal.contract.SinceProtocol;
 import org.tallystick.internal.text.TextBounds;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.support.Experimental;
 
@@ -12,7 +15,7 @@ import org.tallystick.support.Experimental;
  * The names, limits and revert reasons that {@link LogContract} and {@link KeyValueContract} share.
  *
  * <p>A log or store belongs to the first account that writes to its name. A name that starts with an account id and a slash is
- * reserved for that account.
+ * reserved for that account. From protocol 3, an account of another organisation writes only after accepting the owner.
  */
 @Experimental
 public final class StoreRecords {
@@ -53,6 +56,41 @@ public final class StoreRecords {
                     + " andere naam.")
     public record NotAWriter(@MaxBytes(MAX_NAME) String name, AccountId account, AccountId owner) implements Reason {}
 
+    /**
+     * The sender has not accepted the owner of this log or store, which is not of its organisation.
+     *
+     * @param organisation the owner's, if it has one
+     */
+    @Label(
+            in = "en",
+            value =
+                    "{name} belongs to account {owner} (organisation: {organisation}). Use another name. Or, if you trust"
+                            + " that owner with your data, accept it once: acceptOwner, or accept-owner in the CLI.")
+    @Label(
+            in = "nl",
+            value = "{name} is van account {owner} (organisatie: {organisation}). Kies een andere naam, of accepteer"
+                    + " die eigenaar eenmalig als u hem uw gegevens toevertrouwt.")
+    @SinceProtocol(3)
+    public record OwnerNotAccepted(
+            @MaxBytes(MAX_NAME) String name, AccountId owner, Optional<@MaxBytes(64) String> organisation)
+            implements Reason {}
+
+    /** The account to accept does not own this log or store. */
+    @Label(in = "en", value = "{name} does not belong to account {account}. Check the name, and who owns it.")
+    @Label(in = "nl", value = "{name} is niet van account {account}. Controleer de naam en de eigenaar.")
+    @SinceProtocol(3)
+    public record NotOwnedBy(@MaxBytes(MAX_NAME) String name, AccountId account) implements Reason {}
+
+    /** The new owner of a log or store has not accepted the current one. */
+    @Label(
+            in = "en",
+            value = "Account {account} must first accept {owner} as the owner of {name}: acceptOwner, or accept-owner"
+                    + " in the CLI.")
+    @Label(in = "nl", value = "Account {account} moet eerst {owner} accepteren als eigenaar van {name}.")
+    @SinceProtocol(3)
+    public record TransferNotAccepted(@MaxBytes(MAX_NAME) String name, AccountId account, AccountId owner)
+            implements Reason {}
+
     /** Only the owner may change who writes. */
     @Label(in = "en", value = "Only the owner of {name}, account {owner}, can change who may write to it.")
     @Label(in = "nl", value = "Alleen de eigenaar van {name}, account {owner}, bepaalt wie erin mag schrijven.")
@@ -89,6 +127,15 @@ public final class StoreRecords {
                     + " of a-z, A-Z, 0-9, '.', '_', '-', '/'; this has not: " + TextBounds.quoted(name, MAX_NAME));
         }
         return name;
+    }
+
+    /** Any prefix of the length of an account id counts, so that no name can imitate a reserved one. */
+    static boolean isReserved(String name) {
+        return name.indexOf('/') == 2 * Hash.SIZE;
+    }
+
+    static boolean isReservedFor(String name, AccountId account) {
+        return isReserved(name) && name.startsWith(account.hash().toHex());
     }
 
     private static boolean isAllowedInName(int c) {

@@ -11,24 +11,28 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.store.StoreRecords.Name;
 import org.tallystick.contract.store.StoreRecords.NameReserved;
 import org.tallystick.contract.store.StoreRecords.NotAWriter;
+import org.tallystick.contract.store.StoreRecords.NotOwnedBy;
 import org.tallystick.contract.store.StoreRecords.NotTheOwner;
+import org.tallystick.contract.store.StoreRecords.OwnerNotAccepted;
 import org.tallystick.contract.store.StoreRecords.TooManyWriters;
+import org.tallystick.contract.store.StoreRecords.TransferNotAccepted;
 import org.tallystick.internal.contract.ActionTracker;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
-import org.tallystick.model.Hash;
 
 /** Who owns the name of a log or store, and who may write to it. Every change claims a name that is still free. */
 final class WriteAccessRules {
-    private static final int ID_LENGTH = 2 * Hash.SIZE;
     private static final String WRITER_REMOVAL = "writer removal";
     private static final String CLOSING = "closing";
     private static final String OWNER_CHANGE = "owner change";
 
     private final StateMap<Name, WriteAccess> table;
+    private final Optional<OwnerAcceptances> acceptances;
 
-    WriteAccessRules(StateMap<Name, WriteAccess> table) {
+    /** @param acceptances empty in version 1 of the contract, where the owner's permission suffices */
+    WriteAccessRules(StateMap<Name, WriteAccess> table, Optional<OwnerAcceptances> acceptances) {
         this.table = table;
+        this.acceptances = acceptances;
     }
 
     Optional<WriteAccess> find(StateReader state, String name) {
@@ -39,8 +43,22 @@ final class WriteAccessRules {
         WriteAccess access = findOrClaim(context, name);
         if (!access.allows(context.sender())) {
             throw new ContractRevert(new NotAWriter(name, context.sender(), access.owner()));
+        } else if (!hasAccepted(context, context.sender(), name, access)) {
+            Optional<String> organisation = OwnerAcceptances.organisationOf(context, access.owner());
+            throw new ContractRevert(new OwnerNotAccepted(name, access.owner(), organisation));
         }
         return access;
+    }
+
+    private boolean hasAccepted(StateReader state, AccountId account, String name, WriteAccess access) {
+        return acceptances.isEmpty() || acceptances.get().hasAccepted(state, account, name, access);
+    }
+
+    void acceptOwner(CallContext context, String name, AccountId owner) throws ContractRevert {
+        if (!find(context, name).map(WriteAccess::owner).equals(Optional.of(owner))) {
+            throw new ContractRevert(new NotOwnedBy(name, owner));
+        }
+        acceptances.orElseThrow().accept(context, name, owner);
     }
 
     /** For a call that may turn out to change nothing, and then must not claim a free name. */
@@ -61,21 +79,35 @@ final class WriteAccessRules {
         if (writers.size() > WriteAccess.MAX_WRITERS) {
             throw new ContractRevert(new TooManyWriters(name, WriteAccess.MAX_WRITERS));
         }
-        table.put(context, new Name(name), new WriteAccess(access.owner(), access.open(), writers));
+        change(context, name, access, new WriteAccess(access.owner(), access.open(), writers));
     }
 
     void setOpen(CallContext context, String name, boolean open) throws ContractRevert {
         WriteAccess access = requireOwner(context, name);
         guardAgainstStaleGrant(context, CLOSING, name, open);
-        table.put(context, new Name(name), new WriteAccess(access.owner(), open, access.writers()));
+        change(context, name, access, new WriteAccess(access.owner(), open, access.writers()));
     }
 
-    /** The governors may reassign a name that was squatted or whose owner lost its keys, unless it is a reserved one. */
+    /**
+     * The governors may reassign a name that was squatted or whose owner lost its keys, unless it is a reserved one. An owner
+     * can pass it only to an account that has accepted it, which would otherwise take the content and the writers for its own.
+     */
     void setOwner(CallContext context, String name, AccountId owner) throws ContractRevert {
-        boolean isReassigned = context.sender().equals(GovernanceContract.ACCOUNT) && !isReserved(name);
+        boolean isReassigned = context.sender().equals(GovernanceContract.ACCOUNT) && !StoreRecords.isReserved(name);
         WriteAccess access = isReassigned ? findOrClaim(context, name) : requireOwner(context, name);
+        if (!isReassigned && acceptances.isPresent()) {
+            if (!hasAccepted(context, owner, name, access)) {
+                throw new ContractRevert(new TransferNotAccepted(name, owner, access.owner()));
+            }
+            acceptances.get().accept(context, name, owner);
+        }
         ActionTracker.replace(context, OWNER_CHANGE, Bytes.utf8(name));
-        table.put(context, new Name(name), new WriteAccess(owner, access.open(), access.writers()));
+        change(context, name, access, new WriteAccess(owner, access.open(), access.writers()));
+    }
+
+    private void change(CallContext context, String name, WriteAccess before, WriteAccess after) {
+        acceptances.ifPresent(present -> present.beforeChange(context, name, before));
+        table.put(context, new Name(name), after);
     }
 
     /** Records a withdrawal of access, and reverts a grant whose order or proposal was prepared before one. */
@@ -101,16 +133,11 @@ final class WriteAccessRules {
         if (existing.isPresent()) {
             return existing.get();
         }
-        if (isReserved(name) && !name.startsWith(context.sender().hash().toHex())) {
+        if (StoreRecords.isReserved(name) && !StoreRecords.isReservedFor(name, context.sender())) {
             throw new ContractRevert(new NameReserved(name));
         }
         WriteAccess claimed = new WriteAccess(context.sender(), false, List.of());
-        table.put(context, new Name(name), claimed);
+        change(context, name, claimed, claimed);
         return claimed;
-    }
-
-    /** Any prefix of the length of an account id counts, so that no name can imitate a reserved one. */
-    private static boolean isReserved(String name) {
-        return name.indexOf('/') == ID_LENGTH;
     }
 }

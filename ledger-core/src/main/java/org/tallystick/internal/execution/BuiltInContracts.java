@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.bridge.BridgeContract;
 import org.tallystick.contract.Contract;
+import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Deposit;
 import org.tallystick.contract.Personal;
 import org.tallystick.contract.RecordContract;
@@ -275,6 +276,16 @@ public final class BuiltInContracts {
         return has(contract) && version != contract.version()
                 ? named(contract.id().name(), version).orElseThrow()
                 : contract;
+    }
+
+    /** Returns whether a call that a contract cannot decode is one that a later protocol adds to it. */
+    public static boolean isOnlyInLaterVersion(Contract<?> contract, Bytes call) {
+        Contract<?> latest = in(Parameters.MAX_PROTOCOL, contract);
+        try {
+            return latest.version() > contract.version() && latest.decode(call) != null;
+        } catch (ContractRevert e) {
+            return false;
+        }
     }
 
     private static Bytes print(RecordContract contract) {

@@ -44,6 +44,9 @@ import org.tallystick.model.TransactionSignature;
  * <p>Thread-safe.
  */
 public final class TransactionValidator {
+    private static final String NEEDS_PROTOCOL =
+            "it needs a later protocol; a governor can run: tallystick propose protocol " + Parameters.MAX_PROTOCOL;
+
     /** Enough for a full mempool, plus some recently removed transactions. */
     private static final int SIGNATURE_CACHE_SIZE = 32_768;
 
@@ -192,7 +195,9 @@ public final class TransactionValidator {
             return reject(
                     Reason.BAD_CALL,
                     "version " + contract.version() + " of contract " + id + " cannot read the call: "
-                            + e.getMessage());
+                            + (BuiltInContracts.isOnlyInLaterVersion(contract, call)
+                                    ? NEEDS_PROTOCOL
+                                    : e.getMessage()));
         } catch (Throwable e) { // including an Error, since any client can send such a call
             return reject(Reason.BAD_CALL, "contract " + id + " failed to read the call: " + ContractSet.describe(e));
         }

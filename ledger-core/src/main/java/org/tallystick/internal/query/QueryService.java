@@ -144,7 +144,7 @@ public final class QueryService {
     public CompletableFuture<List<Preview.CodeReview>> review(List<ContractCode> code, Locale reader) {
         return read(contractQueries, () -> {
             try (ChainView view = chain.view()) {
-                return new ReleaseReview(contracts, view.head().versions(), view::state).ofCode(code, reader);
+                return ReleaseReview.of(contracts, view).ofCode(code, reader);
             }
         });
     }
@@ -193,7 +193,7 @@ public final class QueryService {
     public CompletableFuture<Preview> preview(Proposal proposal, Instant time, Locale reader) {
         return read(contractQueries, () -> {
             try (ChainView view = chain.view()) {
-                ReleaseReview review = new ReleaseReview(contracts, view.head().versions(), view::state);
+                ReleaseReview review = ReleaseReview.of(contracts, view);
                 return new PreviewGenerator(contracts.reading(view.head()), review, view, reader)
                         .generate(proposal, time);
             }

@@ -16,7 +16,9 @@ import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.registry.Versions;
+import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.code.LoadedCode;
+import org.tallystick.internal.code.ProtocolNeeds;
 import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.schema.SchemaDifference;
@@ -32,7 +34,12 @@ import org.tallystick.schema.ContractSchema;
  * Static review of contract code against a state: reports problems and the changes that it would cause. Never runs the code;
  * may block.
  */
-record ReleaseReview(ContractResolver contracts, Versions versions, StateReads state) {
+record ReleaseReview(ContractResolver contracts, Versions versions, int protocol, StateReads state) {
+    static ReleaseReview of(ContractResolver contracts, ChainView view) {
+        int protocol = view.head().epochInfo().config().parameters().protocol();
+        return new ReleaseReview(contracts, view.head().versions(), protocol, view::state);
+    }
+
     /** Returns the reasons why nodes would reject the code or the registry would revert its release; empty if there are none. */
     private List<String> problems(ContractCode code) {
         String name = code.id().name();
@@ -47,7 +54,8 @@ record ReleaseReview(ContractResolver contracts, Versions versions, StateReads s
             problems.addAll(SchemaEvolution.problems(
                     SchemaHistory.texts(state, code.id()), code.id(), code.version(), code.schema()));
         }
-        problems.addAll(LoadedCode.problems(code));
+        List<String> ofCode = LoadedCode.problems(code);
+        problems.addAll(ofCode.isEmpty() ? ProtocolNeeds.problems(code, protocol) : ofCode);
         return problems;
     }
 

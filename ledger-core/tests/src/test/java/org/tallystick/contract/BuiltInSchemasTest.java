@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,10 @@ class BuiltInSchemasTest {
     void theContractsOfTheLibraryAreAsReleased() {
         for (RecordContract contract : BuiltInContracts.with(new GovernanceContract())) {
             assertThatCode(() -> ReleasedSchemas.check(contract, RELEASED)).doesNotThrowAnyException();
+        }
+        for (String name : List.of("kv", "log")) {
+            RecordContract latest = BuiltInContracts.named(name).orElseThrow();
+            assertThatCode(() -> ReleasedSchemas.check(latest, RELEASED)).doesNotThrowAnyException();
         }
         assertThatCode(() -> ReleasedSchemas.check(new BatchContract(), RELEASED))
                 .doesNotThrowAnyException();

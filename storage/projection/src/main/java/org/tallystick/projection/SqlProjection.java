@@ -288,8 +288,8 @@ public final class SqlProjection implements Projection {
                 new AttachmentsContract(),
                 new BridgeContract(),
                 new GovernanceContract(),
-                new KeyValueContract(),
-                new LogContract(),
+                new KeyValueContract(2),
+                new LogContract(2),
                 new MembersContract(),
                 new RegistryContract(),
                 new TokenContract());

@@ -61,6 +61,7 @@ import picocli.CommandLine.Parameters;
             NamedStoreCommand.ShowAccess.class,
             NamedStoreCommand.AllowWriter.class,
             NamedStoreCommand.RevokeWriter.class,
+            NamedStoreCommand.AcceptOwner.class,
             NamedStoreCommand.OpenToAll.class,
             NamedStoreCommand.RestrictToWriters.class,
             NamedStoreCommand.TransferName.class
@@ -82,6 +83,11 @@ final class KeyValueCommands implements NamedStoreCommand.Family {
     @Override
     public Call<Void> setOwner(String name, AccountId owner) {
         return new KeyValueContract.SetOwner(name, owner);
+    }
+
+    @Override
+    public Call<Void> acceptOwner(String name, AccountId owner) {
+        return new KeyValueContract.AcceptOwner(name, owner);
     }
 
     @Override

@@ -44,6 +44,7 @@ import picocli.CommandLine.Parameters;
             NamedStoreCommand.ShowAccess.class,
             NamedStoreCommand.AllowWriter.class,
             NamedStoreCommand.RevokeWriter.class,
+            NamedStoreCommand.AcceptOwner.class,
             NamedStoreCommand.OpenToAll.class,
             NamedStoreCommand.RestrictToWriters.class,
             NamedStoreCommand.TransferName.class
@@ -62,6 +63,11 @@ final class LogCommands implements NamedStoreCommand.Family {
     @Override
     public Call<Void> setOwner(String name, AccountId owner) {
         return new LogContract.SetOwner(name, owner);
+    }
+
+    @Override
+    public Call<Void> acceptOwner(String name, AccountId owner) {
+        return new LogContract.AcceptOwner(name, owner);
     }
 
     @Override

@@ -27,6 +27,7 @@ import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
@@ -40,6 +41,8 @@ abstract class NamedStoreCommand implements Remote {
         Call<Void> setOpen(String name, boolean open);
 
         Call<Void> setOwner(String name, AccountId owner);
+
+        Call<Void> acceptOwner(String name, AccountId owner);
 
         Optional<WriteAccess> access(RunningNode node, String name);
     }
@@ -61,7 +64,22 @@ abstract class NamedStoreCommand implements Remote {
             throw Exit.USAGE.because(ReleaseRules.describeMissing(contract));
         }
         StoreRecords.requireName(name);
+        expectedOwner().ifPresent(expected -> requireOwner(node, expected));
         return execute(node);
+    }
+
+    /** Returns the account that must own the name, as it was typed. */
+    Optional<String> expectedOwner() {
+        return Optional.empty();
+    }
+
+    private void requireOwner(RunningNode node, String expected) {
+        AccountNames accounts = node.accounts();
+        AccountId account = accounts.parse(expected);
+        AccountId owner = requireExists(node).owner();
+        if (!owner.equals(account)) {
+            throw Exit.REJECTED.because(name + " belongs to " + accounts.show(owner) + ", not to " + expected);
+        }
     }
 
     /** Runs before the command looks at the state. */
@@ -104,6 +122,14 @@ abstract class NamedStoreCommand implements Remote {
     abstract static class Read extends NamedStoreCommand {
         @Mixin
         private RunningNode.BarrierOption barrier;
+
+        @Option(names = "--owner", paramLabel = "ACCOUNT", description = "Fail unless this account is the owner.")
+        private String owner;
+
+        @Override
+        final Optional<String> expectedOwner() {
+            return Optional.ofNullable(owner);
+        }
 
         @Override
         final void prepare(RunningNode node) {
@@ -171,6 +197,14 @@ abstract class NamedStoreCommand implements Remote {
         @Override
         Reply execute(RunningNode node) {
             return send(node, family.setOwner(name, grantee(node)), String::valueOf);
+        }
+    }
+
+    @Command(name = "accept-owner", description = "Accept the owner, once, to write to another organisation's.")
+    static final class AcceptOwner extends WriteForAccount {
+        @Override
+        Reply execute(RunningNode node) {
+            return send(node, family.acceptOwner(name, node.accounts().parse(account)), String::valueOf);
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.BuildInfo;
 import org.tallystick.api.CallOutcome;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Preview;
@@ -60,6 +61,7 @@ import picocli.CommandLine.Parameters;
             "  remove-governor NAME               a governor",
             "  thresholds DECIDE RECOVER          how many governors are needed",
             "  delay TIME                         governance delay, e.g. 0s, 90m or 48h",
+            "  protocol VERSION                   newer rules, once all nodes have them",
             "  mandate [PART]                     what this node's application needs",
             "  anchoring                          what this node needs to make anchors",
             "  notary                             the contract that notarize needs",
@@ -335,6 +337,7 @@ final class ProposeCommand implements Remote {
                 List.of(new Change.RemoveGovernor(node.governor(args.get(1)).account()));
             case "thresholds 2" -> List.of(new Change.SetThresholds(count(args.get(1)), count(args.get(2))));
             case "delay 1" -> List.of(new Change.SetDelay(time(args.get(1)).toMillis()));
+            case "protocol 1" -> List.of(protocolRelease(count(args.get(1))));
             case "anchoring 0" -> AnchoringCommand.mandate(node);
             case "notary 0", "polls 0" -> List.of();
             case "poll 2" -> PollCommands.proposal(node, program.file(args.get(1)), program.file(args.get(2)));
@@ -344,6 +347,14 @@ final class ProposeCommand implements Remote {
             case "epoch 0" -> List.of(new Change.SetParameters(ledger.config().parameters()));
             default -> throw Exit.USAGE.because("there is no such change; see tallystick propose --help");
         };
+    }
+
+    private Release protocolRelease(int version) {
+        int highest = BuildInfo.current().protocol();
+        if (version > highest) {
+            throw Exit.USAGE.because("this node supports protocols up to " + highest + "; first upgrade Tallystick");
+        }
+        return Release.protocol(version, 0);
     }
 
     private static List<Call<?>> mandate(RunningNode node) {

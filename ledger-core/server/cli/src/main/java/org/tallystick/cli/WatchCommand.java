@@ -13,8 +13,10 @@ import org.tallystick.cli.TallystickCli.Local;
 import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonText;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /**
  * Prints a stream of items until it is interrupted. The control socket has one response per request, so the CLI process repeats
@@ -29,6 +31,12 @@ abstract class WatchCommand implements Local {
     @Option(names = "--count", paramLabel = "N", description = "Exit after this many. Default: never.")
     private long count = Long.MAX_VALUE;
 
+    @Option(names = "--owner", paramLabel = "ACCOUNT", description = "Fail unless this account is the owner.")
+    private String owner;
+
+    @Spec
+    private CommandSpec spec;
+
     /** Returns the cursor of the first poll. */
     abstract String firstCursor();
 
@@ -40,6 +48,9 @@ abstract class WatchCommand implements Local {
     public final Reply run(TallystickCli program) throws IOException, InterruptedException, MalformedException {
         if (count < 1) {
             throw Exit.USAGE.because("--count is at least 1, not " + count);
+        }
+        if (owner != null) {
+            program.executeOnNode(List.of(spec.parent().name(), "access", "--owner=" + owner, "--", name));
         }
         long left = count;
         String cursor = firstCursor();

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -24,9 +25,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.AppendOnlyLog;
 import org.tallystick.api.BuildInfo;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerGovernance;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.api.bootstrap.LedgerStores;
 import org.tallystick.codec.AccountCodec;
@@ -36,6 +40,7 @@ import org.tallystick.contract.Query;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
@@ -58,6 +63,7 @@ import org.tallystick.testkit.store.InMemoryStorage;
 @Tag("slow")
 class RecordedLedgersTest {
     private static final Path KEPT = Path.of("src/test/resources/kept");
+    private static final Duration WAIT = Duration.ofSeconds(60);
     private static final Identity IDENTITY = Identity.of(key(1), Optional.of(key(2)));
     private static final PrivateKey OWNER = key(3);
     private static final TokenContract.Issue ISSUE =
@@ -195,24 +201,73 @@ class RecordedLedgersTest {
                     .isEmpty();
         }
         try (Ledger ledger = node(genesis, directory.resolve("store")).open();
-                Ledger fresh = new LedgerBuilder()
-                        .genesis(genesis)
-                        .identity(Identity.of(key(5), Optional.empty()))
-                        .storage(new InMemoryStorage())
-                        .engine(new BftEngine())
-                        .transport(new NodeSettings(
-                                        "",
-                                        Map.of(
-                                                Setting.LISTEN,
-                                                "127.0.0.1:0",
-                                                Setting.PEERS,
-                                                ledger.operations().listenAddress()))
-                                .transport())
-                        .open()) {
+                Ledger fresh = observerOf(ledger)) {
             assertThat(ledger.log("kept").get(0).join().orElseThrow().text()).isEqualTo("entry");
             ledger.account(OWNER).call(ISSUE).join();
-            await().atMost(Duration.ofSeconds(60))
-                    .until(() -> fresh.query(BALANCE).join().equals(Amount.of(20)));
+            await().atMost(WAIT).until(() -> fresh.query(BALANCE).join().equals(Amount.of(20)));
         }
+    }
+
+    @Test
+    @Timeout(120)
+    void theFirstReleasesLedgerKeepsItsRulesUntilOneProposalRaisesTheProtocol(@TempDir Path directory)
+            throws Exception {
+        unzip(KEPT.resolve("0.10.0.zip"), directory);
+        Genesis genesis = GenesisFile.load(directory.resolve("genesis.json"));
+        try (Ledger ledger = node(genesis, directory.resolve("store")).open()) {
+            AccountClient owner = ledger.account(OWNER);
+            AccountClient early = ledger.account(key(6));
+            AccountClient late = ledger.account(key(7));
+            AppendOnlyLog log = ledger.log("kept");
+            log.as(owner).allow(early.id()).join();
+            log.as(early).append("under protocol 1").join();
+            assertThatThrownBy(log.as(early).acceptOwner(owner.id())::join)
+                    .hasMessageContaining("tallystick propose protocol 3");
+            assertThat(problemsOfNewerCode(ledger)).singleElement().asString().contains("propose protocol 3");
+
+            owner.call(new GovernanceContract.Propose(ledger.governance().proposal(Release.protocol(3, 0))))
+                    .join();
+            await().atMost(WAIT).until(() -> ledger.config().parameters().protocol() == 3);
+
+            assertThat(problemsOfNewerCode(ledger)).isEmpty();
+            log.as(early).append("allowed before").join();
+            log.as(owner).allow(late.id()).join();
+            assertThatThrownBy(log.as(late).append("allowed after")::join).hasMessageContaining("acceptOwner");
+            log.as(late).acceptOwner(owner.id()).join();
+            log.as(late).append("accepted").join();
+            assertThat(log.as(early).append("still allowed").join()).isEqualTo(4);
+            assertThat(log.prove(0).join().verify(ledger.lightClient()).text()).isEqualTo("entry");
+            assertReplays(ledger);
+        }
+    }
+
+    private static List<String> problemsOfNewerCode(Ledger ledger) {
+        return ledger.governance()
+                .review(List.of(LedgerGovernance.codeOf(new SharedLogWriter())), Locale.ENGLISH)
+                .join()
+                .get(0)
+                .problems();
+    }
+
+    private static void assertReplays(Ledger ledger) {
+        try (Ledger fresh = observerOf(ledger)) {
+            await().atMost(WAIT).until(() -> fresh.head().equals(ledger.head()));
+            assertThat(fresh.chain().block(1).join()).isPresent();
+        }
+    }
+
+    private static Ledger observerOf(Ledger ledger) {
+        Map<Setting, String> addresses = Map.of(
+                Setting.LISTEN,
+                "127.0.0.1:0",
+                Setting.PEERS,
+                ledger.operations().listenAddress());
+        return new LedgerBuilder()
+                .genesis(ledger.genesis())
+                .identity(Identity.of(key(5), Optional.empty()))
+                .storage(new InMemoryStorage())
+                .engine(new BftEngine())
+                .transport(new NodeSettings("", addresses).transport())
+                .open();
     }
 }

@@ -79,6 +79,11 @@ public final class CodeCheck {
         return RESERVED_PACKAGES.stream().anyMatch(className::startsWith);
     }
 
+    /** Returns the first protocol version in which contracts may use a class, by its internal name. */
+    public static int firstProtocol(String name) {
+        return LibraryRecords.firstProtocol(name);
+    }
+
     private static Optional<OwnClass> declarations(String name, Bytes file, Problems problems) {
         SourceLocation place = new SourceLocation(name, 0);
         if (isReserved(name)) {

@@ -46,7 +46,6 @@ final class LibraryRecords {
         return load(name).filter(type -> Modifier.isPublic(type.getModifiers())).flatMap(LibraryRecords::describe);
     }
 
-    /** Returns the first protocol version in which contracts may use a class, by its internal name. */
     static int firstProtocol(String name) {
         return load(name)
                 .map(type -> type.getDeclaredAnnotation(SinceProtocol.class))

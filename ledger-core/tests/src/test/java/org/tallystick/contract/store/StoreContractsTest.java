@@ -103,6 +103,7 @@ class StoreContractsTest {
     @Test
     void eachWriteOfABatchHasItsOwnResult() throws ContractRevert {
         harness.call(alice, new KeyValueContract.SetOpen("s", true));
+        harness.call(bob, new KeyValueContract.AcceptOwner("s", alice));
         harness.call(bob, new Put("s", "bobs", "v"));
 
         WriteAll batch = writeAll(
@@ -146,6 +147,7 @@ class StoreContractsTest {
 
         harness.call(alice, new AppendAll("l", entries, nonce(1), Optional.empty()));
         harness.call(alice, new SetOpen("l", true));
+        harness.call(bob, new LogContract.AcceptOwner("l", alice));
         harness.call(bob, appendAll(entries));
         harness.call(alice, second);
 
@@ -221,6 +223,7 @@ class StoreContractsTest {
         assertReverts(bob, new Append("l", "yours"), new NotAWriter("l", bob, alice));
 
         harness.call(alice, new SetWriter("l", bob, true));
+        harness.call(bob, new LogContract.AcceptOwner("l", alice));
         assertThat(harness.call(bob, new Append("l", "yours"))).isOne();
         for (Call<?> change :
                 List.of(new SetWriter("l", alice, false), new SetOpen("l", true), new SetOwner("l", bob))) {
@@ -298,6 +301,8 @@ class StoreContractsTest {
     void aKeyBelongsToItsCreatorUntilItIsDeletedOrTransferred() throws ContractRevert {
         AccountId carol = harness.account("carol");
         harness.call(alice, new KeyValueContract.SetOpen("s", true));
+        harness.call(bob, new KeyValueContract.AcceptOwner("s", alice));
+        harness.call(carol, new KeyValueContract.AcceptOwner("s", alice));
         long version = harness.call(bob, compareAndSet("lock", KeyValueContract.ABSENT));
 
         assertReverts(carol, compareAndSet("lock", 0), new VersionMismatch("lock", 0, version));
