@@ -213,7 +213,7 @@ public final class ApprovalsContract extends RecordContract {
      * Executes the next step of an approved order; see {@link #runsOf}. Any account may send it, in a separate transaction.
      *
      * <p>The call succeeds even if the step reverts. It reverts, leaving the step pending, while a contract of the step is
-     * paused or the preparer's or approver's device is withdrawn.
+     * paused, or the preparer's or approver's device is withdrawn or has lost the role with which it signed.
      *
      * @param index the zero-based index of the step
      * @param rest the hash of the remaining steps; all zeros after the last

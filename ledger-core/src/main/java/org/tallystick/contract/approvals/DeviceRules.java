@@ -9,8 +9,10 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.Statement;
+import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.approvals.ApprovalsContract.Enrol;
 import org.tallystick.contract.approvals.ApprovalsContract.Enrolment;
+import org.tallystick.contract.approvals.ApprovalsContract.Office;
 import org.tallystick.contract.approvals.ApprovalsContract.Order;
 import org.tallystick.contract.approvals.ApprovalsContract.Signatory;
 import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
@@ -27,7 +29,10 @@ import org.tallystick.contract.approvals.DeviceRecords.WithdrawDevice;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.internal.contract.ActionTracker;
 import org.tallystick.internal.contract.LibraryReverts;
+import org.tallystick.internal.contract.ProtocolRule;
+import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /**
@@ -139,13 +144,30 @@ record DeviceRules(
         return deviceOf(state, scope, account).orElseThrow(() -> new ContractRevert(new NotConfirmed(account)));
     }
 
-    /** Reverts unless the preparer and any approver are still backed by confirmed devices. */
-    void requireSignersConfirmed(StateReader state, Order order) throws ContractRevert {
+    /** Reverts if the preparer or any approver has since lost its device or its role. */
+    void requireSignersAuthorised(CallContext context, Order order) throws ContractRevert {
         Predicate<Signatory> isWithdrawn = signer ->
-                deviceOf(state, order.office().scope(), signer.account()).isEmpty();
+                deviceOf(context, order.office().scope(), signer.account()).isEmpty();
         if (isWithdrawn.test(order.preparer())
                 || order.approver().filter(isWithdrawn).isPresent()) {
             throw LibraryReverts.of("signer-withdrawn");
+        }
+        if (ProtocolRule.SIGNERS_KEEP_ROLES.appliesTo(
+                ((SystemContext) context).config().parameters())) {
+            Office office = order.office();
+            requireRoleOfDevice(context, order.preparer(), office.role(), office.scope());
+            if (order.approver().isPresent()) {
+                requireRoleOfDevice(context, order.approver().get(), office.approverRole(), office.scope());
+            }
+        }
+    }
+
+    /** A key that a device has vouched for is exempt: it loses its role at each sign-out. */
+    private void requireRoleOfDevice(CallContext context, Signatory signer, String role, String scope)
+            throws ContractRevert {
+        if (isConfirmed(context, scope, signer.account())) {
+            context.query(
+                    new AccessContract.RequireRole(signer.account(), role, scope, Amount.ZERO, context.timestamp()));
         }
     }
 

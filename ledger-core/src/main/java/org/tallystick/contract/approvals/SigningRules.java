@@ -27,7 +27,7 @@ import org.tallystick.model.Hash;
 /**
  * Handlers for preparing, approving and rejecting orders.
  *
- * <p>A role is checked only when the signed statement is submitted: a browser key loses its role at sign-out, and its
+ * <p>A session key's role is checked only when its signed statement is submitted: it loses the role at sign-out, and its
  * signatures must remain valid. A device survives sign-out, so it is checked again on each later use of a signature.
  */
 record SigningRules(
@@ -63,7 +63,7 @@ record SigningRules(
         if (approver.person().equals(order.preparer().person())) {
             throw new ContractRevert(new SamePerson());
         }
-        devices.requireSignersConfirmed(context, order);
+        devices.requireSignersAuthorised(context, order);
         requireSubmitter(context, office);
         book.approve(context, approval.order(), order, approver);
         context.emit(new OrderApproved(approval.order(), approver.person()));

@@ -51,7 +51,7 @@ record StepRules(OrderRepository book, DeviceRules devices, StateMap<StepOfOrder
         }
         Order order = book.require(context, run.order(), OrderState.APPROVED);
         int left = requireNext(run, order);
-        devices.requireSignersConfirmed(context, order);
+        devices.requireSignersAuthorised(context, order);
         AccountId office = order.office().account();
         requireAdmitted(system, office);
 

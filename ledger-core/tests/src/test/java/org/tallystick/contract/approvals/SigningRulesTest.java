@@ -111,18 +111,13 @@ class SigningRulesTest {
     }
 
     @Test
-    void aSignatureOutlastsItsRoleButNoneIsGivenAfterIt() throws ContractRevert {
+    void noSignatureIsGivenAfterItsRoleHasEnded() throws ContractRevert {
         Terms anHour = new Terms(Optional.of(harness.now().plus(Duration.ofHours(1))), Amount.UNLIMITED);
         AccountId carla = town.staff("carla's laptop", "carla", OFFICE.role(), anHour);
-        Hash id = town.prepare(carla, PAY);
         Hash other = town.prepare(town.anna, PAY);
         harness.advance(Duration.ofHours(2));
-
-        town.approve(town.bram, id);
         harness.decide(new AccessContract.Revoke(new Holder(OFFICE.role(), town.bram, SCOPE)));
-        town.run(ApprovalsContract.runsOf(id, List.of(PAY)).get(0));
 
-        assertThat(town.total()).isEqualTo(5);
         for (AccountId former : List.of(carla, town.bram)) {
             assertThat(reasonOf(() -> town.prepare(former, PAY))).isInstanceOf(MissingRole.class);
             assertThat(reasonOf(() -> town.approve(former, other))).isInstanceOf(MissingRole.class);

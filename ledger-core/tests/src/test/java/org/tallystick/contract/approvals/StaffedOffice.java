@@ -47,15 +47,22 @@ final class StaffedOffice {
     static final ContractCodec TILL = new Till().codec();
     static final ContractCodec APPROVALS = new ApprovalsContract().codec();
 
-    final ContractTestHarness harness = new ContractTestHarness(new Till());
-    final AccountId relay = harness.admit(harness.account("relay"), SCOPE);
-    final AccountId registrar =
-            harness.grant(harness.admit(harness.account("registrar"), SCOPE), ApprovalsContract.REGISTRAR, SCOPE);
+    final ContractTestHarness harness;
+    final AccountId relay;
+    final AccountId registrar;
     final AccountId anna;
     final AccountId bram;
     private long number;
 
     StaffedOffice() throws ContractRevert {
+        this(new ContractTestHarness(new Till()));
+    }
+
+    StaffedOffice(ContractTestHarness harness) throws ContractRevert {
+        this.harness = harness;
+        relay = harness.admit(harness.account("relay"), SCOPE);
+        registrar =
+                harness.grant(harness.admit(harness.account("registrar"), SCOPE), ApprovalsContract.REGISTRAR, SCOPE);
         harness.grant(harness.admit(OFFICE.account(), SCOPE), "payer", SCOPE);
         anna = officer("anna's laptop", "anna");
         bram = officer("bram's laptop", "bram");
