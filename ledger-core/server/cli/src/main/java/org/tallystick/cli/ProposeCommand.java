@@ -149,6 +149,7 @@ final class ProposeCommand implements Remote {
                     .with("executed", true);
         }
         ValueParser values = new ValueParser(node, () -> Optional.of(GovernanceContract.ACCOUNT));
+        SupersededKeys superseded = new SupersededKeys(node.ledger());
         List<EncodedCall> others = new ArrayList<>();
         List<ParsedOperation> typedCalls = new ArrayList<>();
         List<ContractCode> code = new ArrayList<>(program.packagedCode());
@@ -160,7 +161,7 @@ final class ProposeCommand implements Remote {
                 typedCalls.add(call);
                 others.add(new EncodedCall(call.contract().name(), call.encoded()));
             } else if (!isRelease(args)) {
-                others.addAll(encoded(node, builtInCalls(node, args)));
+                others.addAll(encoded(node, superseded.withRemovals(builtInCalls(node, args))));
             }
             missingCode(node, args).filter(missing -> !code.contains(missing)).ifPresent(code::add);
         }

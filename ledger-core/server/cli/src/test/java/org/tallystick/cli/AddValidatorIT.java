@@ -19,9 +19,11 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.model.Validator;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.internal.JoiningConsent;
+import org.tallystick.node.internal.MemberCard;
 
 /** Two commands of the newcomer and one of each governor, in other circumstances than the guide's. The nodes run in this JVM. */
 class AddValidatorIT extends Terminal {
@@ -161,6 +163,31 @@ class AddValidatorIT extends Terminal {
         on("a", "propose admit spare/card.json + replace a spare/card.json");
 
         awaitValidators(replacement, 1, "a");
+        on("spare", "kv put s k v");
+    }
+
+    @Test
+    void theKeysThatAMemberHasReplacedLoseTheirAdmission() throws Exception {
+        found("", "a", "b", "c", "d");
+        Ledger ledger = opened.get("a").ledger();
+        MemberCard stolen = MemberCard.read(directory.resolve("d/card.json"));
+        init("spare", "d", "");
+        run("spare");
+
+        for (String governor : List.of("a", "b", "c")) {
+            on(
+                    governor,
+                    "propose admit spare/card.json + replace d spare/card.json + replace-governor d spare/card.json");
+        }
+
+        awaitValidators(ledger, 1, "a", "b", "c", "d");
+        assertThat(ledger.query(new MembersContract.AllMembers()).join().nodes())
+                .hasSize(4)
+                .doesNotContain(stolen.validator().node());
+        assertThat(ledger.query(new MembersContract.OrganisationOf(
+                                stolen.governor().account()))
+                        .join())
+                .isEmpty();
         on("spare", "kv put s k v");
     }
 }
