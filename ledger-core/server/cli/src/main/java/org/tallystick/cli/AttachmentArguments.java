@@ -6,10 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.tallystick.api.LedgerAttachments.DepositDraft;
 import org.tallystick.codec.MalformedException;
@@ -30,7 +32,8 @@ import org.tallystick.schema.RecordType;
 
 /**
  * Deposits the personal records in a call's arguments, such as {@code bill.child=Saartje bill.scan=scan.pdf}, and replaces
- * those arguments with the deposits. Error messages never include a value. Not thread-safe.
+ * those arguments with the deposits. A personal value must come from {@link FieldFiles}.
+ * Error messages never include a value. Not thread-safe.
  */
 final class AttachmentArguments {
     private static final AccountId ZERO_ACCOUNT = new AccountId(Hash.ZERO);
@@ -46,6 +49,7 @@ final class AttachmentArguments {
     private final Function<String, Path> files;
     private final Function<DepositDraft, Deposit> depositor;
     private final Map<String, String> given = new LinkedHashMap<>();
+    private final Set<String> typed = new HashSet<>();
 
     private AttachmentArguments(
             ContractSchema schema,
@@ -61,14 +65,16 @@ final class AttachmentArguments {
     /**
      * Rewrites {@code CONTRACT NAME FIELD=VALUE...}. Arguments for an unknown call are left for the parser to report.
      *
+     * @param expanded the arguments as {@link FieldFiles} has expanded them
      * @param files finds the file of a blob
      * @param depositor gets each record that fits its schema
      */
     static List<String> deposited(
             RunningNode node,
-            List<String> args,
+            List<String> expanded,
             Function<String, Path> files,
             Function<DepositDraft, Deposit> depositor) {
+        List<String> args = FieldFiles.withoutMarks(expanded);
         if (args.size() < 2) {
             return args;
         }
@@ -85,6 +91,9 @@ final class AttachmentArguments {
             String[] pathAndValue = args.get(i).split("=", 2);
             if (pathAndValue.length < 2 || rewriter.given.put(pathAndValue[0], pathAndValue[1]) != null) {
                 throw Exit.USAGE.because("expected each field once as FIELD=VALUE, which field " + (i - 1) + " is not");
+            }
+            if (!FieldFiles.isFromFile(expanded.get(i))) {
+                rewriter.typed.add(pathAndValue[0]);
             }
         }
         call.get().fields().forEach(field -> rewriter.rewrite(field.name(), field.type()));
@@ -129,8 +138,14 @@ final class AttachmentArguments {
     private Object deposit(String path, PersonalRecord record) {
         List<Part> fields = new ArrayList<>();
         for (RecordType.Field field : record.type().fields()) {
+            String name = path + "." + field.name();
+            if (typed.contains(name) && !record.isBlob(field.name())) {
+                throw Exit.USAGE.because(
+                        name + " is personal data, and a command line is visible to other users and kept in"
+                                + " the shell's history; give it as a line of @FILE, or of standard input with @-");
+            }
             try {
-                fields.add(part(take(path + "." + field.name()), field, record));
+                fields.add(part(take(name), field, record));
             } catch (MalformedException e) {
                 throw Exit.USAGE.because(path + "." + e.getMessage() + "; write" + usage(path, record));
             }

@@ -335,7 +335,7 @@ final class ContractCommands {
                 hideParamSyntax = true,
                 description = {
                     HELP,
-                    "@FILE reads FIELD=VALUE lines from a file, and @- from standard input. Pass personal data this way."
+                    "@FILE reads FIELD=VALUE lines from a file, and @- from standard input. Personal data is accepted only this way."
                 })
         private List<String> args = new ArrayList<>();
 

@@ -9,12 +9,25 @@ import org.tallystick.internal.files.InputFiles;
 
 /**
  * Expands the call arguments {@code @FILE} and {@code @-} to the lines of a file or of standard input. This keeps personal data
- * out of the process list and shell history. Expansion runs in the CLI process, so pipes work.
+ * out of the process list and shell history. Expansion runs in the CLI process, so pipes work. Each field reaches the node
+ * with a leading {@code @}, which a typed argument therefore never has.
  */
 final class FieldFiles {
     private static final int MAX_BYTES = 1 << 20;
 
     private FieldFiles() {}
+
+    /** Whether an expanded argument was read from a file, rather than typed. */
+    static boolean isFromFile(String arg) {
+        return arg.startsWith("@");
+    }
+
+    /** Returns expanded arguments as if all had been typed. */
+    static List<String> withoutMarks(List<String> args) {
+        return args.stream()
+                .map(arg -> isFromFile(arg) ? arg.substring(1) : arg)
+                .toList();
+    }
 
     /** @param callArgs the positional arguments */
     static List<String> expand(List<String> args, List<String> callArgs, CallerFiles files, InputStream standardInput)
@@ -51,7 +64,10 @@ final class FieldFiles {
                 throw Exit.USAGE.because(location + " is not FIELD=VALUE");
             }
         }
-        List<String> fields = lines.stream().filter(line -> !line.isEmpty()).toList();
+        List<String> fields = lines.stream()
+                .filter(line -> !line.isEmpty())
+                .map(line -> "@" + line)
+                .toList();
         if (fields.isEmpty()) { // e.g. under cron or after a failed command; the call would lack its optional fields
             throw Exit.USAGE.because(
                     source + " has no line FIELD=VALUE; nothing was done. A pipe can be read only once");

@@ -91,6 +91,8 @@ class AttachmentCommandsTest {
             node = new RunningNode(ledger, settings);
             Files.writeString(directory.resolve("scan.pdf"), "%PDF");
             Files.writeString(directory.resolve("fields"), "bill.child=Saartje\nbill.scan=scan.pdf\n");
+            Files.writeString(directory.resolve("age"), "bill.age=Saartje\n");
+            Files.writeString(directory.resolve("more"), "more.0.child=Daan\nmore.0.age=7\n");
             String claim = "call costs Claim @fields ";
 
             assertThat(run(claim + "amount=5", Exit.REJECTED))
@@ -102,12 +104,15 @@ class AttachmentCommandsTest {
                     List.of(ledger.nodeId().key())));
 
             assertThat(run("call costs", Exit.USAGE)).contains("bill.child=TEXT [bill.age=INT] bill.scan=FILE");
-            for (String mistake : List.of("amount=much", "amount=5 bill.age=Saartje", "amount=5 Saartje")) {
+            for (String mistake : List.of("amount=much", "amount=5 @age", "amount=5 Saartje")) {
                 assertThat(run(claim + mistake, Exit.USAGE)).doesNotContain("Saartje");
             }
+            assertThat(run(claim + "more.0.child=Daan more.0.scan=scan.pdf amount=5", Exit.USAGE))
+                    .contains("more.0.child is personal data", "@FILE")
+                    .doesNotContain("Daan");
             assertThat(ledger.attachments().usage().count()).isZero();
 
-            String response = run(claim + "more.0.child=Daan more.0.age=7 more.0.scan=scan.pdf amount=5", Exit.OK);
+            String response = run(claim + "@more more.0.scan=scan.pdf amount=5", Exit.OK);
             String id = response.substring(response.lastIndexOf('\n') + 1);
             assertThat(ledger.attachments().usage().count()).isEqualTo(2);
             assertThat(run("read " + id + " --json --save scan=copy.pdf", Exit.OK))
@@ -164,7 +169,7 @@ class AttachmentCommandsTest {
     void fieldsComeFromFilesAndTheStandardInputButOptionsDoNot() throws IOException {
         Files.writeString(directory.resolve("fields"), "bill.age=7\r\n");
         assertThat(expand("bill.child=Zoë = Z\n\n", "Claim", "@-", "@fields", "note=@home"))
-                .containsExactly("Claim", "bill.child=Zoë = Z", "bill.age=7", "note=@home");
+                .containsExactly("Claim", "@bill.child=Zoë = Z", "@bill.age=7", "note=@home");
         assertThatThrownBy(() -> expand("a=1\n--key=Saartje", "@-")).hasMessage("line 2 of @- is not FIELD=VALUE");
     }
 }
