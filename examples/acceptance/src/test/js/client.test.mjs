@@ -111,6 +111,15 @@ function unsignedPartOf(proof) {
   return { start: end - (HASH_SIZE + 4 + 4 * HASH_SIZE), end };
 }
 
+test('the proof of a reverted call does not pass for that of a success', async () => {
+  const fields = { number: 87, validUntil: new Date('2001-01-01') };
+  const consent = await signStatement(client.chainId, await client.schema('grants'), 'Consent', fields, [family]);
+  const { id } = await client.call('grants', 'Agree', { consent }).catch((error) => error);
+
+  await assert.rejects(client.proveTransaction(id), { reason: 'NO_EFFECT', id });
+  assert.equal((await client.proveTransaction(id, { anyOutcome: true })).status, 'REVERTED');
+});
+
 test('a call with an idempotency key runs once, and the proof of its repeat shows no effect', async () => {
   const fields = { number: 88, validUntil: new Date('2077-01-01') };
   const consent = await signStatement(client.chainId, await client.schema('grants'), 'Consent', fields, [family]);
@@ -121,7 +130,8 @@ test('a call with an idempotency key runs once, and the proof of its repeat show
 
   assert.deepEqual([repeat.status, repeat.receipt.result, repeat.receipt.repeatOf], ['REPEATED', '88', first.id]);
   assert.equal((await client.proveTransaction(first.id)).status, 'SUCCEEDED');
-  assert.equal((await client.proveTransaction(repeat.id)).status, 'REPEATED');
+  await assert.rejects(client.proveTransaction(repeat.id), { reason: 'NO_EFFECT', message: /REPEATED.*anyOutcome/ });
+  assert.equal((await client.proveTransaction(repeat.id, { anyOutcome: true })).status, 'REPEATED');
   await assert.rejects(client.callAll([{ contract: 'grants', name: 'Agree', value: { consent } }], options), {
     reason: 'idempotency-key-reused',
   });

@@ -421,7 +421,7 @@ public final class RemoteLedger implements LedgerClient {
          * Adds gateways. The client uses the first until it fails, and then the next.
          *
          * @param addresses such as {@code https://ledger.example.org} or {@code https://example.org/ledgers/delft/}
-         * @throws IllegalArgumentException if no gateway can have such an address
+         * @throws IllegalArgumentException if no gateway can have such an address, or it has {@code http} and is not loopback
          */
         public Builder gateways(String... addresses) {
             return gateways(Stream.of(addresses).map(Builder::parse).toList());
@@ -436,7 +436,14 @@ public final class RemoteLedger implements LedgerClient {
 
         /** Like {@link #gateways(String...)}. */
         public Builder gateways(List<URI> addresses) {
-            addresses.forEach(address -> gateways.add(WebOrigins.normalize(WebOrigins.withoutInstance(address))));
+            for (URI address : addresses) {
+                URI gateway = WebOrigins.normalize(WebOrigins.withoutInstance(address));
+                if (gateway.getScheme().equals("http") && !WebOrigins.isLocal(gateway.getHost())) {
+                    throw new IllegalArgumentException(gateway
+                            + " would carry access tokens and data unencrypted; use https://, or a loopback address");
+                }
+                gateways.add(gateway);
+            }
             return this;
         }
 

@@ -30,7 +30,7 @@ import org.tallystick.internal.runtime.SystemRuntime;
 
 /** A host name has three addresses, and only the last has a gateway. The client runs in a JVM with its own hosts file. */
 class AddressFailoverTest extends RemoteFixture {
-    private static final String HOST = "ledger.test";
+    private static final String HOST = "ledger.localhost";
 
     /** Makes calls, reads and subscribes through the gateway at the second argument. */
     public static final class Client {

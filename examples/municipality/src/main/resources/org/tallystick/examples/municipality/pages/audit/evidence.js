@@ -21,7 +21,7 @@ export function lineProver(book, posting) {
   /** @type {Set<string>} */
   const provenOrders = new Set();
   return async (line, order) => {
-    const proof = await session.client.proveTransaction(line.transaction);
+    const proof = await session.client.proveTransaction(line.transaction, { anyOutcome: true });
     const booking = JSON.stringify([line.transaction, line.right, line.payment, line.cents]);
     const times = (seen.get(booking) ?? 0) + 1;
     seen.set(booking, times);
@@ -97,7 +97,8 @@ async function checkSale({ scheme }, { payment, right, shop, basis }) {
 async function checkConsent({ price }, line, proof) {
   const { client } = session;
   ensureProven(line.opening);
-  const opening = line.opening === line.transaction ? proof : await client.proveTransaction(line.opening);
+  const opening =
+    line.opening === line.transaction ? proof : await client.proveTransaction(line.opening, { anyOutcome: true });
   const consent = consentIn(line, opening);
   ensureProven(opening.status === 'SUCCEEDED' && consent && consent.units * price >= line.cents);
   const { name, signed, units } = consent;

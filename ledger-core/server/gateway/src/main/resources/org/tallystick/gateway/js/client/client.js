@@ -3,8 +3,8 @@ import { assetOf } from './assets.js';
 import { checkCall, withDeposits } from './attachments.js';
 import { isBuiltInSchema, withKnownLabels } from './built-in.js';
 import { fromHex, fromUtf8, toHex, utf8 } from './bytes.js';
-import { Connection, isForm, queryString, settableClock } from './connection.js';
-import { check, checkProven } from './errors.js';
+import { Connection, LOOPBACK_ORIGIN, isForm, queryString, settableClock } from './connection.js';
+import { LedgerError, check, checkProven } from './errors.js';
 import { readGenesis, trustAnchor } from './genesis.js';
 import { requireCrypto } from './keys.js';
 import { bindMethods, copyOptions, deepFreeze, snapshot } from './objects.js';
@@ -152,7 +152,7 @@ async function fetchContracts(connection) {
 
 /**
  * Connects to a gateway.
- * @param {string | URL} url with its path prefix if it has one; in a page it may be relative
+ * @param {string | URL} url with its path prefix if it has one; in a page it may be relative. Only loopback may use `http`
  * @param {ConnectOptions} [options]
  * @returns {Promise<Client>}
  * @throws {LedgerError} WRONG_CHAIN if the gateway or the checkpoint belongs to another ledger; or that of a request
@@ -163,6 +163,10 @@ export async function connect(url, options = {}) {
   const trust = renewingTrust(options);
   const payment = copyOptions(options.payment ?? {}, ['limit', 'tip', 'sponsor', 'confirm']);
   const { origin, pathname } = new URL(url, globalThis.location?.href);
+  check(
+    !origin.startsWith('http:') || LOOPBACK_ORIGIN.test(origin),
+    `${origin} would carry access tokens and data unencrypted; use https://, or a loopback address`,
+  );
   const clock = options.takesGatewayTime ? settableClock(now) : { now };
   const caller = {
     origin,
@@ -563,16 +567,21 @@ export class Client {
   }
 
   /**
-   * Verifies that a transaction is final and decodes it from the proof. It may have reverted: check its `status`.
+   * Verifies that a transaction is final and has succeeded, and decodes it from the proof.
    * @param {string} id
+   * @param {{anyOutcome?: boolean}} [options] `anyOutcome` also accepts one that has reverted, failed or was a repeat
    * @returns {Promise<ProvenTransaction>}
-   * @throws {LedgerError} as `verifyProof` does
+   * @throws {LedgerError} NO_EFFECT; or as `verifyProof` does
    */
-  async proveTransaction(id) {
+  async proveTransaction(id, { anyOutcome = false } = {}) {
     const proof = await this.#prove(`transactions/${id}`);
     const transaction = proof.transactions.find((claimed) => claimed.id === id);
     const receipt = proof.receipts.find((claimed) => claimed.id === id);
     checkProven(transaction && receipt, 'the proof belongs to another transaction');
+    if (receipt.status !== 'SUCCEEDED' && !anyOutcome) {
+      const message = `the transaction is ${receipt.status}, and had no effect; to prove that, pass { anyOutcome: true }`;
+      throw new LedgerError('NO_EFFECT', message, { id });
+    }
     /** @type {SchemaSource[]} */
     const sources = [
       async (contract) => (this.#contracts.has(contract) ? this.schema(contract) : undefined),

@@ -33,7 +33,7 @@ const TRANSIENT_RETRY_MILLIS = 200;
 const TOKEN_LIFETIME_MILLIS = 300_000;
 const NO_TOKEN = { text: '', validUntil: 0, audience: '' };
 
-const LOOPBACK_ORIGIN = /^https?:\/\/((.+\.)?localhost|127(\.\d+){3}|\[::1])(:\d+)?$/;
+export const LOOPBACK_ORIGIN = /^https?:\/\/((.+\.)?localhost|127(\.\d+){3}|\[::1])(:\d+)?$/;
 
 /**
  * The token audience of each loopback origin. It includes the instance id of a gateway without a configured address.

@@ -73,7 +73,7 @@ function transactionProofCard({ id, status, receipt }) {
   const parts = receipt.parts?.map((part) => ({ call: part.call }));
   return proofCard(
     { status, sender, call, parts, calls, events, revert, revertedPart, revertPath, fee, height, time: receipt.time },
-    () => session.client.proveTransaction(id),
+    () => session.client.proveTransaction(id, { anyOutcome: true }),
     (proof) => el('div', phrase('proof.transaction', { story: story(proof.status, proof) })),
   );
 }
