@@ -271,7 +271,7 @@ class DocumentsTest {
     @Timeout(60)
     @Tag("slow")
     void theBuilderExampleRuns() throws Exception {
-        assertThat(run(BuilderExample.class.getName())).contains("Block 1 is final");
+        assertThat(run(BuilderExample.class.getName())).contains("Block 2 is final");
     }
 
     /** Runs a class or a source file in a new JVM. */

@@ -58,64 +58,68 @@ interface GovernanceGoal {
 
     /** Returns the goal of adding the validators that the ledger lacks, and of admitting their organisations if those are new. */
     static GovernanceGoal addValidators(Ledger ledger, AccountClient governor, List<MemberCard> cards) {
-        return reconfigure(ledger, governor, config -> {
-            List<Call<?>> calls = new ArrayList<>();
-            for (MemberCard card : cards) {
-                if (!config.validators().validators().contains(card.validator())) {
-                    List<Call<?>> admission = admissionOf(card, ledger);
-                    if (calls.size() + admission.size() >= Proposal.MAX_CALLS) {
-                        break; // the next proposal adds the others
-                    }
-                    calls.addAll(admission);
-                    calls.add(new Change.AddValidator(card.validator()));
-                }
-            }
-            return calls;
-        });
+        return reconfigure(ledger, governor, config -> oneProposal(cards.stream()
+                .filter(card -> !config.validators().validators().contains(card.validator()))
+                .map(card -> withAdmission(
+                        ledger, card, () -> ownerOfNode(ledger, card), new Change.AddValidator(card.validator())))
+                .toList()));
     }
 
-    /** Returns no calls for the node of a member, and throws for a card that claims a member's name, node or account. */
-    private static List<Call<?>> admissionOf(MemberCard card, Ledger ledger) {
-        if (!ledger.genesis().lists(MembersContract.ID)) {
-            return List.of();
-        }
-        Validator validator = card.validator();
-        Directory members = ledger.query(new MembersContract.AllMembers()).join();
-        boolean isNew = members.find(validator.name()).isEmpty()
-                && members.organisationOf(validator.node()).isEmpty()
-                && ledger.query(new MembersContract.OrganisationOf(
-                                card.governor().account()))
-                        .join()
-                        .isEmpty();
-        if (isNew) {
-            return card.admission(ledger);
-        }
-        requireMember(ledger, validator.name(), () -> members.organisationOf(validator.node()));
-        return List.of();
+    /** Like {@link #addValidators}, for governors. The threshold becomes at least a majority. */
+    static GovernanceGoal addGovernors(Ledger ledger, AccountClient governor, List<MemberCard> cards) {
+        return reconfigure(ledger, governor, config -> oneProposal(cards.stream()
+                .filter(card -> !config.governance().orElseThrow().governors().contains(card.governor()))
+                .map(card -> withAdmission(
+                        ledger, card, () -> ownerOfAccount(ledger, card), new Change.AddGovernor(card.governor())))
+                .toList()));
     }
 
-    /** Returns the goal of adding the governors that the ledger lacks, with a threshold of at least a majority. */
-    static GovernanceGoal addGovernors(Ledger ledger, AccountClient governor, List<Governor> governors) {
-        return reconfigure(ledger, governor, config -> {
-            Governance current = config.governance().orElseThrow();
-            List<Call<?>> calls = new ArrayList<>();
-            for (Governor added : governors) {
-                if (!current.governors().contains(added)) {
-                    requireMember(
-                            ledger,
-                            added.name(),
-                            () -> ledger.query(new MembersContract.OrganisationOf(added.account()))
-                                    .join());
-                    calls.add(new Change.AddGovernor(added));
-                }
+    /** Returns the calls of as many cards as fit in a proposal; the next one has the others. */
+    private static List<Call<?>> oneProposal(List<List<Call<?>>> byCard) {
+        List<Call<?>> calls = new ArrayList<>();
+        for (List<Call<?>> ofCard : byCard) {
+            if (calls.size() + ofCard.size() < Proposal.MAX_CALLS) { // leaves room for the thresholds
+                calls.addAll(ofCard);
             }
-            return calls;
-        });
+        }
+        return calls;
+    }
+
+    /**
+     * Returns a change, after the admission of the card's organisation if that is new. Throws for a card that claims a member's
+     * name, node or account.
+     *
+     * @param owner returns the organisation of the key that gets the seat
+     */
+    private static List<Call<?>> withAdmission(
+            Ledger ledger, MemberCard card, Supplier<Optional<String>> owner, Call<?> change) {
+        List<Call<?>> calls = new ArrayList<>();
+        if (ledger.genesis().lists(MembersContract.ID)) {
+            String name = card.validator().name();
+            boolean isNew = ledger.query(new MembersContract.AllMembers()).join().find(name).isEmpty()
+                    && ownerOfNode(ledger, card).isEmpty()
+                    && ownerOfAccount(ledger, card).isEmpty();
+            if (isNew) {
+                calls.addAll(card.admission(ledger));
+            } else {
+                requireMember(name, owner.get());
+            }
+        }
+        calls.add(change);
+        return calls;
+    }
+
+    private static Optional<String> ownerOfNode(Ledger ledger, MemberCard card) {
+        return ledger.query(new MembersContract.AllMembers()).join().organisationOf(card.validator().node());
+    }
+
+    private static Optional<String> ownerOfAccount(Ledger ledger, MemberCard card) {
+        return ledger.query(new MembersContract.OrganisationOf(card.governor().account())).join();
     }
 
     /** A member writes its own card, and must not gain a second vote under another name. */
-    private static void requireMember(Ledger ledger, String name, Supplier<Optional<String>> owner) {
-        if (ledger.genesis().lists(MembersContract.ID) && !owner.get().equals(Optional.of(name))) {
+    private static void requireMember(String name, Optional<String> owner) {
+        if (!owner.equals(Optional.of(name))) {
             throw new LedgerException("the keys on the card of " + name + " do not belong to a member of that name;"
                     + " admit it first, with tallystick propose admit CARD");
         }

@@ -174,14 +174,14 @@ public final class Tallystick implements Ledger {
     /**
      * Makes the accounts of other nodes governors, and raises the approvals that a proposal needs to at least a majority.
      *
-     * @param cards as for {@link #addValidators}
+     * @param cards as for {@link #addValidators}; new organisations are admitted too
      * @return completes when they are governors, and fails like {@link #addValidators}
      * @throws LedgerException if a card cannot be read
      */
     public CompletableFuture<Void> addGovernors(Path... cards) {
         requireGovernors();
         return worker.submit(GovernanceGoal.addGovernors(
-                node, account, read(cards).map(MemberCard::governor).toList()));
+                node, account, read(cards).toList()));
     }
 
     private void requireGovernors() {

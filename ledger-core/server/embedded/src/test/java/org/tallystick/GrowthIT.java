@@ -154,6 +154,17 @@ class GrowthIT {
         issue(clerk).join();
     }
 
+    @Test
+    void aGovernorThatIsNoValidatorIsAdmittedToo() {
+        Tallystick first = track(Tallystick.builder(temporary.resolve("assen")).listen(ANY_PORT).open());
+        Tallystick observer = join(Tallystick.builder(temporary.resolve("breda")).name("breda"), first);
+
+        first.addGovernors(observer.card()).join();
+
+        await().atMost(TIMEOUT).until(() -> observer.config().equals(first.config()));
+        issue(observer.account(PrivateKey.generate(new SecureRandom()))).join();
+    }
+
     private static CompletableFuture<?> issue(AccountClient account) {
         return account.call(new TokenContract.Issue("EUR", account.id(), Amount.of(1)));
     }
