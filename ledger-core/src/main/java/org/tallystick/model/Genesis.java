@@ -310,7 +310,7 @@ public record Genesis(
 
         /**
          * Restricts connections to admitted nodes and writes to admitted accounts. Adds the {@code access} and {@code members}
-         * contracts.
+         * contracts. From {@linkplain #protocol protocol} 3, each validator's organisation starts with a gatekeeper.
          */
         public Builder closedNetwork() {
             openNetwork = false;

@@ -14,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.tallystick.benchmarks.cluster.chaos.Chaos;
 import org.tallystick.benchmarks.cluster.chaos.ClusterCheck;
 import org.tallystick.benchmarks.cluster.chaos.Replay;
@@ -45,6 +46,7 @@ import org.tallystick.benchmarks.fixture.ProcessUsage;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.staking.StakingRecords.Summary;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
 
@@ -102,6 +104,10 @@ final class ClusterRun implements AutoCloseable {
             progress.phase("electing the validators", 0);
             stake.get().elect();
         }
+        List<AccountId> senders = Stream.concat(Stream.of(treasury), accounts.stream())
+                .map(LoadAccount::id)
+                .toList();
+        LoadAdmission.admit(setup.cluster(), cluster.nodes().get(0), senders);
         cluster.awaitSameHead(START_TIMEOUT);
         recordInitialState();
         prepare(startTime);

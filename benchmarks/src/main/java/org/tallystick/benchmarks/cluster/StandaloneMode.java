@@ -22,7 +22,6 @@ import org.tallystick.benchmarks.cluster.node.ClusterEngine;
 import org.tallystick.benchmarks.fixture.ProcessUsage;
 import org.tallystick.benchmarks.testnet.RemoteClients;
 import org.tallystick.benchmarks.testnet.StandaloneNodes;
-import org.tallystick.codec.GenesisCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
@@ -98,11 +97,9 @@ final class StandaloneMode {
             err.println("starting " + options.nodes() + " nodes");
             long start = System.nanoTime();
             nodes.start(Map.of());
-            try (RemoteClients clients = new RemoteClients(
-                    GenesisCodec.chainId(nodes.genesis()),
-                    options.engine().engine(),
-                    nodes.gateways(),
-                    options.clients())) {
+            try (RemoteClients clients =
+                    new RemoteClients(nodes, options.engine().engine(), options.clients())) {
+
                 long firstFinalMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
                 nodes.counters(); // the first request for metrics loads classes
                 clients.start();

@@ -1,6 +1,5 @@
 package org.tallystick.benchmarks.testnet;
 
-import java.net.URI;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +14,7 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.benchmarks.fixture.PortableCalls;
 import org.tallystick.benchmarks.fixture.Transfers;
 import org.tallystick.client.RemoteLedger;
+import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.contract.token.TokenContract.BalanceOf;
 import org.tallystick.contract.token.TokenContract.Issue;
@@ -43,6 +43,7 @@ public final class RemoteClients implements AutoCloseable {
     private final List<CompletableFuture<Void>> loops = new ArrayList<>();
     private final Recorder latency = new Recorder(3);
     private final Set<String> problems = ConcurrentHashMap.newKeySet();
+    private final StandaloneNodes nodes;
     private final AtomicLongArray sent;
     private final AccountClient issuer;
     private final Hash asset;
@@ -50,14 +51,18 @@ public final class RemoteClients implements AutoCloseable {
     private volatile boolean isStopped;
 
     /** Connects, and returns when a first call is final. */
-    public RemoteClients(Hash chainId, ConsensusEngine engine, List<URI> gateways, int clients) {
+    public RemoteClients(StandaloneNodes nodes, ConsensusEngine engine, int clients) {
+        this.nodes = nodes;
+        Hash chainId = GenesisCodec.chainId(nodes.genesis());
         sent = new AtomicLongArray(clients);
         try {
-            gateways.forEach(gateway -> ledgers.add(RemoteLedger.builder(chainId)
-                    .engine(engine)
-                    .gateways(List.of(gateway))
-                    .connect()));
+            nodes.gateways()
+                    .forEach(gateway -> ledgers.add(RemoteLedger.builder(chainId)
+                            .engine(engine)
+                            .gateways(List.of(gateway))
+                            .connect()));
             issuer = ledgers.get(0).account(newKey());
+            nodes.admit(ledgers, List.of(issuer.id()));
             asset = PortableCalls.call(issuer, new Issue(SYMBOL, issuer.id(), ONE))
                     .join();
         } catch (RuntimeException e) {
@@ -84,6 +89,7 @@ public final class RemoteClients implements AutoCloseable {
                     issuer, new Issue(SYMBOL, accounts.get(client).id(), Amount.of(FUNDS))));
         }
         issues.forEach(CompletableFuture::join);
+        nodes.admit(ledgers, accounts.stream().map(AccountClient::id).toList());
     }
 
     /** Sends one transfer of a funded client. The future fails unless the transfer is final and has succeeded. */
@@ -130,9 +136,10 @@ public final class RemoteClients implements AutoCloseable {
         isStopped = true;
         loops.forEach(CompletableFuture::join);
         for (RemoteLedger ledger : ledgers) {
+            AccountClient last = ledger.account(newKey());
+            nodes.admit(List.of(ledger), List.of(last.id()));
             // A client reads its own writes, so after this call its node has all transfers.
-            PortableCalls.call(ledger.account(newKey()), new Issue(SYMBOL, issuer.id(), ONE))
-                    .join();
+            PortableCalls.call(last, new Issue(SYMBOL, issuer.id(), ONE)).join();
             List<CompletableFuture<Amount>> balances = accounts.stream()
                     .map(account -> ledger.query(new BalanceOf(asset, account.id())))
                     .toList();

@@ -2,6 +2,7 @@ package org.tallystick.benchmarks.testnet;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
@@ -11,16 +12,23 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.CallBatch;
 import org.tallystick.api.GenesisFile;
+import org.tallystick.api.LedgerClient;
 import org.tallystick.benchmarks.Checkout;
 import org.tallystick.benchmarks.cluster.counters.Counter;
 import org.tallystick.benchmarks.cluster.counters.CounterReading;
 import org.tallystick.benchmarks.cluster.counters.NodeCounters;
 import org.tallystick.benchmarks.cluster.counters.ThreadCounters;
+import org.tallystick.benchmarks.fixture.Admissions;
 import org.tallystick.benchmarks.fixture.ProcessUsage;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
+import org.tallystick.node.NodeSettings;
 
 /** A network that {@code tallystick testnet} has written, and its {@code tallystick run} processes. Observed from outside only. */
 public final class StandaloneNodes implements AutoCloseable {
@@ -72,6 +80,25 @@ public final class StandaloneNodes implements AutoCloseable {
     /** The genesis that all nodes share. */
     public Genesis genesis() {
         return GenesisFile.load(directory.resolve("genesis.json"));
+    }
+
+    /**
+     * Admits accounts with the first node's key, if the ledger has members.
+     *
+     * @param ledgers the clients that will write; on return, their nodes have the admissions
+     */
+    public void admit(List<? extends LedgerClient> ledgers, List<AccountId> accounts) {
+        List<CallBatch> batches = Admissions.of(genesis(), accounts);
+        if (batches.isEmpty()) {
+            return;
+        }
+        try (NodeSettings first = NodeSettings.load(home(0), Map.of())) {
+            AccountClient gatekeeper = first.client(ledgers.get(0));
+            batches.stream().map(gatekeeper::call).toList().forEach(CompletableFuture::join);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        ledgers.forEach(ledger -> ledger.readBarrier().join());
     }
 
     /** The address of each node's gateway. */

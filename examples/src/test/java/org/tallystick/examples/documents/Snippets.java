@@ -29,6 +29,7 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Readiness;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
+import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Signer;
 import org.tallystick.examples.quickstart.Guestbook;
 import org.tallystick.model.AccountId;
@@ -137,6 +138,8 @@ abstract class Snippets {
                 .validator(new Validator("bergen", PublicKey.parse(votingKey), new NodeId(PublicKey.parse(nodeKey))))
                 .contract(TokenContract.ID, TokenContract.VERSION)
                 .governance(new Governance(governors, threshold, recoveryThreshold))
+                .closedNetwork()
+                .protocol(3)
                 .build();
         GenesisFile.save(genesisFile, genesis);
         Hash chainId = GenesisCodec.chainId(GenesisFile.load(genesisFile));
@@ -148,10 +151,12 @@ abstract class Snippets {
             Path keyFile,
             char[] passphrase,
             Path directory,
+            PrivateKey accountKey,
             List<InetSocketAddress> addressesOfOthers) {
         Ledger ledger = new LedgerBuilder()
                 .genesis(GenesisFile.load(genesisFile))
                 .identity(Identity.openOrCreate(keyFile, passphrase))
+                .gatekeeper(node -> node.account(accountKey))
                 .storage(RocksDbStorage.at(directory))
                 .transport(NettyTransport.listen("0.0.0.0", 30303).bootstrap(addressesOfOthers))
                 .engine(new BftEngine())

@@ -11,16 +11,12 @@ import org.tallystick.api.Ledger;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.Proposal;
-import org.tallystick.contract.members.Directory;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.model.ContractCode;
-import org.tallystick.model.Governance;
-import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.LedgerException;
-import org.tallystick.model.Validator;
 import org.tallystick.node.internal.MemberCard;
 import org.tallystick.node.internal.ProposalSubmitter;
 import org.tallystick.node.internal.ReleaseProposer;
@@ -58,20 +54,33 @@ interface GovernanceGoal {
 
     /** Returns the goal of adding the validators that the ledger lacks, and of admitting their organisations if those are new. */
     static GovernanceGoal addValidators(Ledger ledger, AccountClient governor, List<MemberCard> cards) {
-        return reconfigure(ledger, governor, config -> oneProposal(cards.stream()
-                .filter(card -> !config.validators().validators().contains(card.validator()))
-                .map(card -> withAdmission(
-                        ledger, card, () -> ownerOfNode(ledger, card), new Change.AddValidator(card.validator())))
-                .toList()));
+        return reconfigure(
+                ledger,
+                governor,
+                config -> oneProposal(cards.stream()
+                        .filter(card -> !config.validators().validators().contains(card.validator()))
+                        .map(card -> withAdmission(
+                                ledger,
+                                card,
+                                () -> ownerOfNode(ledger, card),
+                                new Change.AddValidator(card.validator())))
+                        .toList()));
     }
 
     /** Like {@link #addValidators}, for governors. The threshold becomes at least a majority. */
     static GovernanceGoal addGovernors(Ledger ledger, AccountClient governor, List<MemberCard> cards) {
-        return reconfigure(ledger, governor, config -> oneProposal(cards.stream()
-                .filter(card -> !config.governance().orElseThrow().governors().contains(card.governor()))
-                .map(card -> withAdmission(
-                        ledger, card, () -> ownerOfAccount(ledger, card), new Change.AddGovernor(card.governor())))
-                .toList()));
+        return reconfigure(
+                ledger,
+                governor,
+                config -> oneProposal(cards.stream()
+                        .filter(card ->
+                                !config.governance().orElseThrow().governors().contains(card.governor()))
+                        .map(card -> withAdmission(
+                                ledger,
+                                card,
+                                () -> ownerOfAccount(ledger, card),
+                                new Change.AddGovernor(card.governor())))
+                        .toList()));
     }
 
     /** Returns the calls of as many cards as fit in a proposal; the next one has the others. */
@@ -96,7 +105,10 @@ interface GovernanceGoal {
         List<Call<?>> calls = new ArrayList<>();
         if (ledger.genesis().lists(MembersContract.ID)) {
             String name = card.validator().name();
-            boolean isNew = ledger.query(new MembersContract.AllMembers()).join().find(name).isEmpty()
+            boolean isNew = ledger.query(new MembersContract.AllMembers())
+                            .join()
+                            .find(name)
+                            .isEmpty()
                     && ownerOfNode(ledger, card).isEmpty()
                     && ownerOfAccount(ledger, card).isEmpty();
             if (isNew) {
@@ -110,11 +122,14 @@ interface GovernanceGoal {
     }
 
     private static Optional<String> ownerOfNode(Ledger ledger, MemberCard card) {
-        return ledger.query(new MembersContract.AllMembers()).join().organisationOf(card.validator().node());
+        return ledger.query(new MembersContract.AllMembers())
+                .join()
+                .organisationOf(card.validator().node());
     }
 
     private static Optional<String> ownerOfAccount(Ledger ledger, MemberCard card) {
-        return ledger.query(new MembersContract.OrganisationOf(card.governor().account())).join();
+        return ledger.query(new MembersContract.OrganisationOf(card.governor().account()))
+                .join();
     }
 
     /** A member writes its own card, and must not gain a second vote under another name. */

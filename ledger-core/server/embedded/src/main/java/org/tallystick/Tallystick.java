@@ -180,8 +180,8 @@ public final class Tallystick implements Ledger {
      */
     public CompletableFuture<Void> addGovernors(Path... cards) {
         requireGovernors();
-        return worker.submit(GovernanceGoal.addGovernors(
-                node, account, read(cards).toList()));
+        return worker.submit(
+                GovernanceGoal.addGovernors(node, account, read(cards).toList()));
     }
 
     private void requireGovernors() {

@@ -156,8 +156,10 @@ class GrowthIT {
 
     @Test
     void aGovernorThatIsNoValidatorIsAdmittedToo() {
-        Tallystick first = track(Tallystick.builder(temporary.resolve("assen")).listen(ANY_PORT).open());
-        Tallystick observer = join(Tallystick.builder(temporary.resolve("breda")).name("breda"), first);
+        Tallystick first = track(
+                Tallystick.builder(temporary.resolve("assen")).listen(ANY_PORT).open());
+        Tallystick observer =
+                join(Tallystick.builder(temporary.resolve("breda")).name("breda"), first);
 
         first.addGovernors(observer.card()).join();
 

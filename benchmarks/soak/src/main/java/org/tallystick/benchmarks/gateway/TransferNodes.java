@@ -105,6 +105,11 @@ final class TransferNodes implements AutoCloseable {
             issues.add(first.account(keys.get(0)).call(issue).thenAccept(CallResult::value));
         }
         issues.forEach(CompletableFuture::join);
+        // A first write through the node admits each client, which the gateway never does.
+        keys.subList(0, CLIENTS).stream()
+                .map(key -> first.account(key).call(transfer()))
+                .toList()
+                .forEach(CompletableFuture::join);
     }
 
     static PrivateKey key(int number) {

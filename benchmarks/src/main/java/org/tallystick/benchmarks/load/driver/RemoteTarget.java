@@ -10,7 +10,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import org.tallystick.benchmarks.testnet.RemoteClients;
 import org.tallystick.benchmarks.testnet.StandaloneNodes;
-import org.tallystick.codec.GenesisCodec;
 import org.tallystick.consensus.bft.BftEngine;
 
 /** Transfers by remote clients through four standalone nodes. Each client has at most one transfer in flight. */
@@ -25,7 +24,7 @@ final class RemoteTarget implements LoadTarget {
     RemoteTarget(Path directory, Path cli, int basePort, int count) throws IOException, InterruptedException {
         nodes = new StandaloneNodes(cli, directory.resolve("testnet"), NODES, basePort, List.of());
         nodes.start(Map.of());
-        clients = new RemoteClients(GenesisCodec.chainId(nodes.genesis()), new BftEngine(), nodes.gateways(), count);
+        clients = new RemoteClients(nodes, new BftEngine(), count);
         clients.fund();
         IntStream.range(0, count).forEach(idleClients::add);
     }

@@ -26,6 +26,7 @@ import org.tallystick.benchmarks.fixture.TemporaryDirectory;
 import org.tallystick.benchmarks.soak.clients.SoakProcesses.ProcessCommand;
 import org.tallystick.benchmarks.soak.clients.checker.HistoryChecker;
 import org.tallystick.client.RemoteLedger;
+import org.tallystick.model.Genesis;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine;
@@ -106,8 +107,10 @@ public final class ClientsSoak implements Callable<Integer> {
 
     /** Returns the history's file. */
     private Path record(Path directory, Duration length) throws IOException, InterruptedException {
-        try (LocalCluster cluster =
-                LocalCluster.in(directory.resolve("cluster")).network("soak").create()) {
+        try (LocalCluster cluster = LocalCluster.in(directory.resolve("cluster"))
+                .network("soak")
+                .genesis(Genesis.Builder::openNetwork)
+                .create()) {
             List<URI> gateways = NODES.stream()
                     .map(node -> URI.create("http://127.0.0.1:" + cluster.reservePort()))
                     .toList();

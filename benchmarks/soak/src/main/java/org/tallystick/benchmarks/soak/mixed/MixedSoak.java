@@ -179,7 +179,7 @@ public final class MixedSoak implements Callable<Integer> {
     }
 
     private void run(StandaloneNodes nodes) throws IOException, InterruptedException {
-        Writers writers = new Writers(ledgers);
+        Writers writers = new Writers(nodes, ledgers);
         Readers readers = new Readers(ledgers, nodes.gateways(), writers);
         AtomicLong delivered = new AtomicLong();
         Subscription events =

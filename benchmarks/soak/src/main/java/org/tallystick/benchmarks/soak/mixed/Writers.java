@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.LedgerClient;
+import org.tallystick.benchmarks.testnet.StandaloneNodes;
 import org.tallystick.contract.token.TokenContract.Issue;
 import org.tallystick.contract.token.TokenContract.Transfer;
 import org.tallystick.crypto.PrivateKey;
@@ -44,13 +45,14 @@ final class Writers {
     private int nextAccount;
 
     /** Creates and funds the accounts, and makes a first round. */
-    Writers(List<? extends LedgerClient> ledgers) {
+    Writers(StandaloneNodes nodes, List<? extends LedgerClient> ledgers) {
         for (int i = 0; i < ACCOUNTS; i++) {
             LedgerClient ledger = ledgers.get(i % ledgers.size());
             accounts.add(ledger.account(SignatureProvider.AUTO.signer(PrivateKey.generate(new SecureRandom()))));
             stores.add(ledger.keyValueStore(storeName(i)).as(accounts.get(i)));
             balances.put(accounts.get(i).id(), FUNDS);
         }
+        nodes.admit(ledgers, accounts.stream().map(AccountClient::id).toList());
         asset = accounts.stream()
                 .map(account -> accounts.get(0).callForOutcome(new Issue("SOAK", account.id(), Amount.of(FUNDS))))
                 .toList()
