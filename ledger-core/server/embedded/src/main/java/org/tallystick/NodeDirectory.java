@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.codec.AccountCodec;
-import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Contract;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.codec.JsonText;
@@ -97,7 +96,7 @@ final class NodeDirectory implements AutoCloseable {
         } else if (Files.exists(genesisFile())) {
             cardOrNewKeys(name);
         } else {
-            Genesis.Builder genesis = DefaultLedger.builder(settings, network, BftEngine.NAME, contracts);
+            Genesis.Builder genesis = settings.genesisBuilderWithApplication(network, contracts);
             MemberCard card = cardOrNewKeys(name);
             genesis.validator(card.validator()).governance(Governance.byMajority(List.of(card.governor())));
             customizer.accept(genesis);

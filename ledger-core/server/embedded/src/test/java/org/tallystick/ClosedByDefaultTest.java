@@ -26,6 +26,7 @@ import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.access.AccessContract.Holder;
+import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersContract.AdmitAccount;
@@ -37,6 +38,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Parameters;
+import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 
@@ -189,6 +191,26 @@ class ClosedByDefaultTest {
         assertThat(admissions).isLessThan(accounts.size());
         assertThat(accounts)
                 .allSatisfy(account -> assertThat(organisationOf(account)).contains("assen"));
+    }
+
+    @Test
+    void anAccountWithSeveralKeysChoosesItsOrganisationWithAllOfThem() {
+        open();
+        PrivateKey first = PrivateKey.generate(random);
+        PrivateKey second = PrivateKey.generate(random);
+        AccountClient breda = admitBreda();
+        AccountClient single = ledger.account(first);
+        breda.call(new AdmitAccount("breda", single.id())).join();
+        List<PublicKey> keys =
+                Stream.of(first.publicKey(), second.publicKey()).sorted().toList();
+        single.call(new AccountsContract.ChangeKeys(new AccountsContract.Keys(keys, 2, List.of())))
+                .join();
+        breda.call(new RemoveAccount("breda", single.id())).join();
+
+        assertThatThrownBy(write(single)::join).hasMessageContaining("WRONG_SIGNERS");
+        assertThat(organisationOf(single)).isEmpty();
+        write(ledger.account(single.id(), List.of(first, second))).join();
+        assertThat(organisationOf(single)).contains("assen");
     }
 
     @Test

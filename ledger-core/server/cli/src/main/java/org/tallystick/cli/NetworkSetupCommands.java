@@ -236,7 +236,7 @@ final class NetworkSetupCommands {
             engineJars.applyTo(program);
             NodeSettings settings = program.settings();
             ConsensusEngine chosen = chosenEngine(settings.engines());
-            Genesis.Builder builder = DefaultLedger.builder(settings, network, engine, List.of());
+            Genesis.Builder builder = settings.genesisBuilderWithApplication(network, engine, List.of());
             jarOptions.packageAll(jars).stream().map(ContractRef::of).forEach(builder::contract);
             List<MemberCard> cards = new ArrayList<>();
             for (Path file : files) {

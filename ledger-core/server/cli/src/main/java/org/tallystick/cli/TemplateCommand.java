@@ -12,7 +12,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.tallystick.cli.TallystickCli.Local;
 import org.tallystick.cli.TallystickCli.Reply;
-import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Amount;
 import org.tallystick.model.ContractRef;
@@ -111,7 +110,7 @@ final class TemplateCommand implements Local {
     }
 
     private Genesis model(TallystickCli program, Member any) throws IOException {
-        Genesis.Builder model = DefaultLedger.builder(program.settings(), "template", BftEngine.NAME, List.of());
+        Genesis.Builder model = program.settings().genesisBuilderWithApplication("template", List.of());
         jarOptions.packageAll(jars).stream().map(ContractRef::of).forEach(model::contract);
         openNetwork.applyTo(model);
         return DefaultLedger.build(model.parameters(parameters())

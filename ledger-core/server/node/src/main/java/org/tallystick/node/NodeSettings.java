@@ -521,9 +521,7 @@ public final class NodeSettings implements AutoCloseable {
     /** The genesis of a new closed ledger with one validator, and one governor who is also its gatekeeper. */
     public static Genesis singleNodeGenesis(Identity identity, PublicKey governor, List<Contract<?>> contracts) {
         return singleNodeGenesis(
-                DefaultLedger.builder(DEVELOPMENT_NETWORK, BftEngine.NAME, contracts),
-                identity.validator(DEVELOPER),
-                governor);
+                genesisBuilder(DEVELOPMENT_NETWORK, contracts), identity.validator(DEVELOPER), governor);
     }
 
     private static Genesis singleNodeGenesis(Genesis.Builder genesis, Validator validator, PublicKey governor) {
@@ -556,8 +554,7 @@ public final class NodeSettings implements AutoCloseable {
         }
         if (flag(Setting.DEVELOPMENT) && !hasLedger()) {
             createKeys();
-            Genesis.Builder genesisBuilder =
-                    DefaultLedger.builder(this, DEVELOPMENT_NETWORK, BftEngine.NAME, contracts);
+            Genesis.Builder genesisBuilder = genesisBuilderWithApplication(DEVELOPMENT_NETWORK, contracts);
             GenesisFile.save(
                     path(Setting.GENESIS),
                     singleNodeGenesis(

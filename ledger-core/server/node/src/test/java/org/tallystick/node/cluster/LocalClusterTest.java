@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.poa.PoaEngine;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Genesis;
@@ -58,6 +60,26 @@ class LocalClusterTest {
                             "node-2",
                             AccountCodec.idOf(cluster.governorKey(2).publicKey()),
                             cluster.recoveryKey(2).publicKey()));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void everyNodeWritesAndAdmitsKeysEvenIfItsAccountIsNoGovernor() {
+        try (LocalCluster cluster =
+                oneValidator().observers(1).governors("council").create().startAll()) {
+            cluster.awaitRunning();
+            for (int index = 0; index < cluster.size(); index++) {
+                Ledger node = cluster.node(index);
+                AccountClient clerk = node.account(cluster.accountKey("clerk " + index));
+
+                node.log("node-" + index).append("entry").join();
+                node.log("clerk-" + index).as(clerk).append("entry").join();
+
+                assertThat(node.query(new MembersContract.OrganisationOf(clerk.id()))
+                                .join())
+                        .contains("node-0");
+            }
         }
     }
 

@@ -194,7 +194,7 @@ public final class TestNetworkWriter {
 
     private Genesis.Builder genesisBuilder(Node first) {
         try (NodeSettings settings = settingsOf(first)) {
-            return DefaultLedger.builder(settings, network, engine.name(), List.of());
+            return settings.genesisBuilderWithApplication(network, engine.name(), List.of());
         }
     }
 
