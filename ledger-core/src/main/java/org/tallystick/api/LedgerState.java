@@ -114,6 +114,15 @@ public interface LedgerState extends ContractCodecs, QueryClient {
     }
 
     /**
+     * Returns a height after which no final block has changed the members or the roles. A cached access decision is outdated
+     * once this value has changed. Does not block.
+     */
+    @Experimental
+    default long permissionsHeight() {
+        throw new UnsupportedOperationException("only a node tracks the changes of permissions");
+    }
+
+    /**
      * Like {@link #query(ContractId, Bytes)}, but synchronous: blocks the calling thread on disk I/O and on any commit in
      * progress. It saves three thread hand-offs for callers that would wait anyway, and several threads can read concurrently.
      *

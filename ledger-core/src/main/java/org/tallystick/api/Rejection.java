@@ -47,9 +47,10 @@ public record Rejection(Reason reason, String message) {
          */
         WRONG_SIGNERS,
         /**
-         * The network is closed or hybrid, and no gatekeeper has admitted the account.
+         * No gatekeeper has admitted the account. On a ledger without members: a gateway's listed reader is not the sender.
          *
-         * <p>Remedy: Ask a gatekeeper to admit the account; see {@code ledger-core/docs/run/members.md}.
+         * <p>Remedy: At a member's node, run {@code tallystick admit ACCOUNT} or call {@code Tallystick.admit}; see
+         * {@code ledger-core/docs/run/members.md}. Without members, sign in as the sender.
          */
         NOT_ADMITTED,
         /**

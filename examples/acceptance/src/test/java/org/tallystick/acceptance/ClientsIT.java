@@ -6,16 +6,19 @@ import static org.awaitility.Awaitility.await;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
+import org.tallystick.cli.TallystickCli;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.contract.Call;
@@ -26,10 +29,13 @@ import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.LedgerConfig;
+import org.tallystick.node.cluster.ChildJvm;
 import org.tallystick.projection.SqlProjection;
 
 /** Programs that users point at a gateway: Node, Prometheus, a shell. */
 class ClientsIT {
+    private static final Pattern ADDRESS = Pattern.compile("http://127\\.0\\.0\\.1:\\d+");
+
     private final HttpGateway gateway =
             HttpGateway.listen("127.0.0.1", 0).limits(new GatewayLimits(100, 10_000, Duration.ofSeconds(20)));
 
@@ -50,12 +56,12 @@ class ClientsIT {
         }
     }
 
-    private String run(String... words) throws Exception {
+    private String run(URI address, String... words) throws Exception {
         ProcessBuilder command = new ProcessBuilder(words).directory(directory.toFile());
         command.environment()
                 .putAll(Map.of(
                         "GATEWAY",
-                        gateway.uri().toString(),
+                        address.toString(),
                         "NODE_OPTIONS",
                         "--experimental-global-webcrypto",
                         "VECTORS",
@@ -109,7 +115,7 @@ class ClientsIT {
                     directory.resolve("checkpoint"),
                     ledger.governance().checkpoint().toBytes().toArray());
             ClientFiles.install(gateway.uri(), directory, "client.test.mjs", "support.mjs");
-            assertThat(run("node", "client.test.mjs")).contains("fail 0");
+            assertThat(run(gateway.uri(), "node", "client.test.mjs")).contains("fail 0");
         }
     }
 
@@ -125,18 +131,39 @@ class ClientsIT {
     }
 
     @Test
-    void theFirstExamplesOfTheGuidesRun() throws Exception {
-        gateway.publicScope("");
-        try (Ledger ledger = open()) {
-            ClientFiles.install(gateway.uri(), directory);
-            Files.writeString(
-                    directory.resolve("pay.mjs"),
-                    code("start/javascript.md", "js").get(0));
-            assertThat(run("node", "pay.mjs")).contains("Town hall", "70");
-            assertThat(run("bash", "-ec", String.join("", code("start/http.md", "sh"))))
-                    .contains("SUCCEEDED", "\"value\":\"100\"", "Town hall")
+    void theFirstExamplesOfTheGuidesRunOnADevnet() throws Exception {
+        CompletableFuture<URI> printed = new CompletableFuture<>();
+        try (ChildJvm devnet = ChildJvm.command(TallystickCli.class)
+                .arguments("devnet", "-d", directory, "--nodes", 1)
+                .onLine(line ->
+                        ADDRESS.matcher(line).results().forEach(url -> printed.complete(URI.create(url.group()))))
+                .start()) {
+            await().atMost(Duration.ofMinutes(3))
+                    .failFast(() -> !devnet.isAlive())
+                    .until(printed::isDone);
+
+            followTheJavaScriptGuide(printed.join());
+            assertThat(run(printed.join(), "bash", "-ec", String.join("", code("start/http.md", "sh"))))
+                    .contains("SUCCEEDED", "\"value\":\"100\"", "\"validators\"")
                     .doesNotContain("\"reason\"");
+
+            devnet.process().destroy(); // so that it stops its node
+            devnet.process().onExit().join();
         }
+    }
+
+    private void followTheJavaScriptGuide(URI address) throws Exception {
+        ClientFiles.install(address, directory);
+        List<String> programs = code("start/javascript.md", "js");
+        Files.writeString(directory.resolve("key.mjs"), programs.get(0));
+        Files.writeString(directory.resolve("pay.mjs"), programs.get(1));
+        String account = run(address, "node", "key.mjs").strip();
+        assertThat(run(address, "bash", "-c", "! node pay.mjs 2>&1"))
+                .contains("NOT_ADMITTED", "tallystick admit " + account);
+
+        run(address, "bash", "-ec", code("start/javascript.md", "sh").get(0).replace("ACCOUNT", account));
+
+        assertThat(run(address, "node", "pay.mjs")).contains("node1", "70");
     }
 
     private static List<String> code(String guide, String language) throws IOException {

@@ -167,6 +167,8 @@ class DeveloperJourneyIT {
     }
 
     private void callWhileAGatewayIsKilled() throws Exception {
+        String account = startClient("before.jar", "id").awaitLine("account ").substring("account ".length());
+        nodes[1].ask("admit " + account);
         Program client = startClient("before.jar", "load");
         client.awaitLine("100 calls are final");
         nodes[1].kill();

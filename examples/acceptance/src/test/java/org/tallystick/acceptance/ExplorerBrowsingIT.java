@@ -39,6 +39,7 @@ import org.tallystick.client.RemoteLedger;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SecretAccess;
@@ -110,6 +111,7 @@ class ExplorerBrowsingIT extends InBrowser {
         send(ledger, key, new TokenContract.Transfer(demo, Town.id(bob), Amount.of(9_000_000)));
         send(ledger, key, new TokenContract.CreateAsset("EUR", 2, Optional.of(Amount.of(500_000))));
         send(ledger, key, new TokenContract.Issue("EUR", alice, Amount.of(12_550)));
+        send(ledger, devnetKey("node1"), new MembersContract.AdmitAccount("node1", Town.id(IMPOSTOR)));
         send(ledger, IMPOSTOR, new TokenContract.Issue("GOLD", Town.id(IMPOSTOR), Amount.of(1)));
         send(ledger, IMPOSTOR, new TokenContract.Issue("DEMO", alice, Amount.of(7)));
     }

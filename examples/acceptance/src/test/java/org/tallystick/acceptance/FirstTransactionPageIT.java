@@ -133,11 +133,12 @@ class FirstTransactionPageIT extends InBrowser {
             Page page = visitor("en", 360, "http://" + address);
             see(page, "only admitted accounts may write");
             assertThat(page.getByText(WRITE).isVisible()).isFalse();
-            generateKey(page);
+            inspect(page, "first-transaction-no-key");
+            press(page, "Create a key");
             see(page, "Your account is not admitted yet");
             inspect(page, "first-transaction-permissioned");
 
-            cli(home, page.innerText("code.command").replace("tallystick ", "").replace("ORGANISATION", "assen"));
+            cli(home, page.innerText("code.command").replace("tallystick ", ""));
             press(page, WRITE);
             see(page, "Final in block");
         }

@@ -1,6 +1,7 @@
 package org.tallystick.examples.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -11,21 +12,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.Tallystick;
+import org.tallystick.TallystickBuilder;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.api.EventSubscription;
-import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerClient;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.client.RemoteLedger;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.quickstart.Guestbook;
-import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
-import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.proof.VerificationResult;
 
 /** Runs the code of {@code start/remote-client.md}. */
@@ -37,27 +37,76 @@ class RemoteClientGuideTest {
 
     private final PrivateKey key = PrivateKey.generate(new SecureRandom());
 
+    private final AccountId account = AccountCodec.idOf(key.publicKey());
+
+    private TallystickBuilder newNode() {
+        return Tallystick.builder(directory).contracts(new Guestbook()).gateway("127.0.0.1:0");
+    }
+
+    private RemoteLedger connect(Tallystick node) {
+        return RemoteLedger.builder(node.chainId())
+                .gateways(node.gatewayUri().orElseThrow().toString())
+                .signIn(key)
+                .connect();
+    }
+
     @Test
     void theGuideRunsAgainstAGateway() throws Exception {
-        AccountId serviceAccount = AccountCodec.idOf(key.publicKey());
-        HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0).reader(serviceAccount);
-        try (LocalCluster cluster = LocalCluster.in(directory.resolve("ledger"))
-                .validators(1)
-                .contract(new Guestbook())
-                .create()) {
-            Ledger node = cluster.start(0, builder -> builder.service(gateway));
-            node.ready().join();
-            String address = gateway.uri().toString();
+        try (Tallystick node = newNode().open()) {
+            assertThatThrownBy(() -> connect(node)).hasMessageContaining("tallystick admit " + account);
+
+            node.admitWithReadAccess(account).join();
+
+            String address = node.gatewayUri().orElseThrow().toString();
             call(node.chainId().toHex(), address, address);
-            try (RemoteLedger ledger = RemoteLedger.builder(node.chainId())
-                    .gateways(address)
-                    .signIn(key)
-                    .connect()) {
+            try (RemoteLedger ledger = connect(node)) {
                 subscribe(ledger);
-                verify(ledger, writeOnce(ledger));
+                verify(ledger, writeOnce(node, ledger));
                 readLatest(ledger);
                 readAfter(node, ledger);
             }
+        }
+    }
+
+    @Test
+    void anAccountThatIsOnlyAdmittedWritesAndCannotRead() {
+        try (Tallystick node = newNode().open()) {
+            node.admit(account).join();
+
+            try (RemoteLedger ledger = connect(node)) {
+                assertThat(ledger.account(key)
+                                .call(new Guestbook.Write("Hello"))
+                                .join()
+                                .value())
+                        .isOne();
+                assertThatThrownBy(ledger.query(new Guestbook.Read(0))::join)
+                        .hasMessageContaining("tallystick admit " + account + " --read");
+
+                node.admitWithReadAccess(account).join();
+                assertThat(ledger.query(new Guestbook.Read(0)).join()).hasSize(1);
+            }
+        }
+    }
+
+    @Test
+    void aListedReaderStoresNothingUntilItIsAdmitted() {
+        try (Tallystick node =
+                        newNode().setting("gateway.readers", account.toString()).open();
+                RemoteLedger ledger = connect(node)) {
+            for (PrivateKey sender : List.of(key, PrivateKey.generate(new SecureRandom()))) {
+                AccountClient client = ledger.account(sender);
+                assertThatThrownBy(client.call(new Guestbook.Write("Hello"))::join)
+                        .hasMessageContainingAll("NOT_ADMITTED", "tallystick admit " + client.id(), "Tallystick.admit");
+            }
+            assertThat(ledger.query(new Guestbook.Read(0)).join()).isEmpty();
+
+            node.admit(account).join();
+            assertThat(ledger.account(key)
+                            .call(new Guestbook.Write("Again"))
+                            .join()
+                            .receipt()
+                            .succeeded())
+                    .isTrue();
         }
     }
 
@@ -76,8 +125,9 @@ class RemoteClientGuideTest {
         }
     }
 
-    private Hash writeOnce(LedgerClient ledger) {
+    private Hash writeOnce(Tallystick node, LedgerClient ledger) {
         AccountClient account = ledger.account(PrivateKey.generate(new SecureRandom()));
+        node.admit(account.id()).join();
         long visitId = 7;
 
         CallResult<Long> result = account.withIdempotencyKey("visit-" + visitId)

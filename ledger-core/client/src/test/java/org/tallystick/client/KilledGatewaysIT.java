@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.CallOutcome;
 import org.tallystick.api.ChainCursor;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.fixtures.Grants;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.node.cluster.ChildJvm;
 import org.tallystick.node.cluster.LocalCluster;
@@ -51,6 +53,10 @@ class KilledGatewaysIT {
             cluster.start(2);
             cluster.start(3);
             cluster.awaitRunning(1, 2, 3);
+            cluster.node(1)
+                    .account(cluster.governorKey(1))
+                    .call(new MembersContract.AdmitAccount(cluster.name(1), Town.id(Town.FAMILY)))
+                    .join();
             RemoteLedger.Builder builder = RemoteLedger.builder(cluster.node(1).chainId())
                     .gateways("http://127.0.0.1:" + port)
                     .signIn(cluster.governorKey(0));

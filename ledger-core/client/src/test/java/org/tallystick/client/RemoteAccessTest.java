@@ -21,9 +21,11 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.AccountClient;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.CallBatch;
 import org.tallystick.api.CallOutcome;
+import org.tallystick.api.CallResult;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalEvent;
 import org.tallystick.api.LedgerClosedException;
@@ -78,6 +80,24 @@ class RemoteAccessTest extends RemoteFixture {
         assertThat(refusal.isRetryable()).isFalse();
         assertThat(signIn(first.uri(), MUNICIPALITY).query(new Grants.WhoAsks()).join())
                 .contains(Town.id(MUNICIPALITY));
+    }
+
+    @Test
+    void withoutMembersAListedReaderSendsOnlyItsOwnCalls() {
+        first.reader(Town.id(FAMILY));
+        open(Town.node(directory));
+        RemoteLedger client = signIn(first.uri(), FAMILY);
+        AccountClient throwaway = client.account(Town.key(40));
+
+        List<CompletableFuture<CallResult<Long>>> calls = // concurrent, so that they share a request
+                List.of(throwaway.call(grant(1)), throwaway.call(grant(2)), throwaway.call(grant(3)));
+
+        assertThat(calls)
+                .allSatisfy(call -> assertThatThrownBy(call::join)
+                        .hasMessageContainingAll("NOT_ADMITTED", "sign in as the sender"));
+        assertThat(node.head().height()).isZero();
+        assertThat(client.account(FAMILY).call(grant(4)).join().receipt().succeeded())
+                .isTrue();
     }
 
     @Test

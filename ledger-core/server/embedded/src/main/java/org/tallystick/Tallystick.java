@@ -39,6 +39,7 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.SignedTransaction;
+import org.tallystick.node.internal.AccountAdmission;
 import org.tallystick.node.internal.MemberCard;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
@@ -182,6 +183,30 @@ public final class Tallystick implements Ledger {
         requireGovernors();
         return worker.submit(
                 GovernanceGoal.addGovernors(node, account, read(cards).toList()));
+    }
+
+    /**
+     * Lets a remote client's account write: admits it to this node's organisation, and lets it send transactions through that
+     * organisation's gateways. It needs no proposal, and repeating it is safe. An account of another organisation stays there.
+     *
+     * @return completes when the account can write
+     * @throws LedgerException if the ledger has no members, or {@link #account()} is not a gatekeeper
+     */
+    public CompletableFuture<Void> admit(AccountId client) {
+        return admit(client, AccountAdmission.Access.WRITE);
+    }
+
+    /**
+     * Like {@link #admit}, and also lets the account read everything at the gateways of this node's organisation.
+     *
+     * @throws LedgerException also on a ledger below protocol 3
+     */
+    public CompletableFuture<Void> admitWithReadAccess(AccountId client) {
+        return admit(client, AccountAdmission.Access.READ_AND_WRITE);
+    }
+
+    private CompletableFuture<Void> admit(AccountId client, AccountAdmission.Access access) {
+        return new AccountAdmission(node, account).admit(client, access).thenAccept(organisation -> {});
     }
 
     private void requireGovernors() {

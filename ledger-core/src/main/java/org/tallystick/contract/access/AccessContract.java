@@ -15,7 +15,10 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.internal.contract.ActionTracker;
+import org.tallystick.internal.contract.LocalReaderRole;
+import org.tallystick.internal.contract.ProtocolRule;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.text.Names;
 import org.tallystick.model.AccountId;
@@ -457,9 +460,16 @@ public final class AccessContract extends RecordContract {
     /** The governors hold every admin role. */
     private void requireAdmin(CallContext context, Holder holder, Amount amount, Instant at) throws ContractRevert {
         if (!context.sender().equals(GovernanceContract.ACCOUNT)) {
-            String admin = admins.get(context, new Role(holder.role())).orElse(ROOT);
+            String admin = admins.get(context, new Role(holder.role())).orElse(defaultAdmin(context, holder.role()));
             requireRole(context, context.sender(), admin, holder.scope(), amount, at);
         }
+    }
+
+    private static String defaultAdmin(CallContext context, String role) {
+        boolean isLocalReader = role.equals(LocalReaderRole.NAME)
+                && ProtocolRule.LOCAL_READERS.appliesTo(
+                        ((SystemContext) context).config().parameters());
+        return isLocalReader ? MembersContract.GATEKEEPER : ROOT;
     }
 
     private void remove(CallContext context, Holder holder) throws ContractRevert {

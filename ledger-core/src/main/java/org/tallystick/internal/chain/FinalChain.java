@@ -27,6 +27,7 @@ import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.EpochConfigResolver;
 import org.tallystick.internal.execution.KeyWrite;
 import org.tallystick.internal.execution.TreeChanges;
+import org.tallystick.internal.execution.WritePermissions;
 import org.tallystick.internal.index.BlockRanges;
 import org.tallystick.internal.merkle.MerkleFrontier;
 import org.tallystick.internal.runtime.CacheSizes;
@@ -76,6 +77,7 @@ public final class FinalChain {
     private volatile StateHistory stateHistory;
     private final ReadWriteLock headLock = new ReentrantReadWriteLock();
     private volatile BlockState head;
+    private volatile long permissionsHeight;
 
     private FinalChain(
             LedgerStore store, Genesis genesis, Retention retention, Executor helper, int salt, boolean logsChanges)
@@ -109,6 +111,7 @@ public final class FinalChain {
                 store.commit(batch);
             }
         }
+        permissionsHeight = last.height();
         head = last;
     }
 
@@ -254,6 +257,7 @@ public final class FinalChain {
         StateHistory.Step historyStep = stateHistory.extend(batch, changes, cache, target.height(), pruningBoundary());
         Runnable pruned = pruner.prune(batch, target.header(), historyStep.removedBytes());
         // The lock makes the store, the caches and the head change together for anybody who takes a view.
+        boolean changesPermissions = path.stream().anyMatch(WritePermissions::changesPermissions);
         headLock.writeLock().lock();
         try {
             store.commit(batch);
@@ -261,6 +265,9 @@ public final class FinalChain {
             cache.committed(changes, target.tree()::lacks);
             pruned.run();
             historyStep.committed().run();
+            if (changesPermissions) {
+                permissionsHeight = target.height();
+            }
             head = target;
         } finally {
             headLock.writeLock().unlock();
@@ -335,6 +342,11 @@ public final class FinalChain {
     /** Returns whether the ledger has governors. */
     public boolean isGoverned() {
         return genesis.governance().isPresent();
+    }
+
+    /** Implements {@link org.tallystick.api.LedgerState#permissionsHeight}. */
+    public long permissionsHeight() {
+        return permissionsHeight;
     }
 
     /** Returns the last final block and its post-state. */

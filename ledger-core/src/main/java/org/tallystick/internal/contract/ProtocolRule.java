@@ -23,6 +23,9 @@ public enum ProtocolRule {
     /** A device's signature of an order counts only while the device has the role with which it signed. */
     SIGNERS_KEEP_ROLES(3),
 
+    /** Gatekeepers are the default admins of the {@link LocalReaderRole}, which their organisation's gateways accept. */
+    LOCAL_READERS(3),
+
     /** Replacing an allowance needs the expected one. */
     EXPECTED_ALLOWANCES(3),
 

@@ -113,7 +113,8 @@ public final class AccountValidator {
         if (violation.isEmpty() && membersOnly) {
             return BuiltInContracts.rulesOf(body)
                     .denial(body, state, privileged)
-                    .map(Violation.NotAdmitted::new);
+                    .map(denial ->
+                            new Violation.NotAdmitted(WritePermissions.withRemedy(denial, body, parameters.get())));
         }
         return violation;
     }

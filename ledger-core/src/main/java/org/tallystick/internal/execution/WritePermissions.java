@@ -9,13 +9,18 @@ import java.util.function.Predicate;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.Payer;
 import org.tallystick.contract.Payer.Purpose;
+import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
+import org.tallystick.contract.members.QuotaState;
+import org.tallystick.internal.contract.LocalReaderRole;
+import org.tallystick.internal.contract.ProtocolRule;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Parameters;
 import org.tallystick.model.Transaction;
 
 /**
@@ -44,6 +49,26 @@ public final class WritePermissions {
 
     static Optional<String> notAdmitted(Transaction body) {
         return Optional.of("account " + body.sender() + " is not admitted to this ledger; ask a gatekeeper");
+    }
+
+    /** Adds the command to the denial of an account that is not admitted, on a ledger whose nodes can run it in one step. */
+    static String withRemedy(String denial, Transaction body, Parameters parameters) {
+        return ProtocolRule.LOCAL_READERS.appliesTo(parameters)
+                        && notAdmitted(body).equals(Optional.of(denial))
+                ? denial + " " + LocalReaderRole.admissionAdvice(body.sender())
+                : denial;
+    }
+
+    /** Whether a block has changed the members or the roles. */
+    public static boolean changesPermissions(BlockState block) {
+        for (HashedKey changed : block.changes().keySet()) {
+            StateKey key = changed.key();
+            if (key.space().equals(AccessContract.ID.name())
+                    || (key.space().equals(MembersContract.ID.name()) && !QuotaState.isUsage(key.key()))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the reason why a transaction cannot use a single-use exemption; empty if it can. */

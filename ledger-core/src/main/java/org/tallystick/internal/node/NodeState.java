@@ -140,6 +140,11 @@ final class NodeState implements LedgerState {
         }));
     }
 
+    @Override
+    public long permissionsHeight() {
+        return supervisor.node().chain().permissionsHeight();
+    }
+
     private <T> T readInline(Function<QueryService, T> request) {
         NodeParts node = supervisor.node();
         return node.reads().callInline(() -> {

@@ -57,6 +57,7 @@ final class CommandCatalog {
                     AnchorCommands.class),
             new Task(
                     "Govern the network",
+                    AdmitAccountCommand.class,
                     ProposeCommand.class,
                     VoteCommand.class,
                     StakeCommand.class,
@@ -114,7 +115,7 @@ final class CommandCatalog {
     private static String exitCodeList() {
         return Stream.of(Exit.values())
                 .map(exit -> exit.ordinal() + "=" + exit.name().toLowerCase(Locale.ROOT))
-                .collect(Collectors.joining(", ", "%nExit codes: ", "%n"));
+                .collect(Collectors.joining(", ", "Exit codes: ", "%n"));
     }
 
     /** Returns the commands that an unknown word may stand for: those of that name in a group, or else similar ones. */

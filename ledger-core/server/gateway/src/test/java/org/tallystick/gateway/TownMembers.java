@@ -55,7 +55,7 @@ final class TownMembers {
         remove(organisation, account);
     }
 
-    private void call(String organisation, Call<?> call) {
+    void call(String organisation, Call<?> call) {
         ledger.account(gatekeeperOf(organisation)).call(call).join();
     }
 }

@@ -214,8 +214,8 @@ public record Setting(String key, String preset, String meaning, Set<Trait> trai
     public static final Setting GATEWAY_PUBLIC =
             builtIn("gateway.public", "", "Scopes that need no sign-in, such as metrics, or all", Trait.LIST);
     /** A list of account ids. */
-    public static final Setting GATEWAY_READERS =
-            builtIn("gateway.readers", "", "Ids of accounts that may read everything", Trait.LIST);
+    public static final Setting GATEWAY_READERS = builtIn(
+            "gateway.readers", "", "Ids of accounts that may read everything, until they are removed", Trait.LIST);
     /** An integer, at least 2. */
     public static final Setting GATEWAY_CONNECTIONS = builtIn(
             "gateway.connections",

@@ -176,7 +176,10 @@ public final class HttpGateway implements LedgerService {
         return configurePort(port -> port.trustedProxy(range));
     }
 
-    /** Grants an account full read access at this gateway, regardless of its roles. */
+    /**
+     * Grants an account full read access at this gateway, unless the governors or this node's organisation have removed it. On a
+     * ledger without members, it may also send its own transactions.
+     */
     public HttpGateway reader(AccountId account) {
         return configure(() -> readers.add(Objects.requireNonNull(account, "account")));
     }

@@ -10,7 +10,7 @@ import org.tallystick.model.AccountId;
 /**
  * The accounts and roles to which the operator grants read access at this gateway.
  *
- * @param accounts have full access, regardless of their roles
+ * @param accounts may read everything, unless they have been removed
  * @param scopesByRole what an account may read while it has each role
  * @param auxiliaryContracts the names of the contracts that the {@link TransactionFilter} disregards next to others
  */

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.Rejection;
 import org.tallystick.api.TransactionStatus;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.gateway.AccessToken;
@@ -22,6 +23,7 @@ import org.tallystick.gateway.internal.shares.FairWorker;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.contract.LocalReaderRole;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -36,6 +38,9 @@ import org.tallystick.spi.runtime.NodeRuntime;
 public final class ReaderAuthorizer implements RequestAuthorizer {
     /** The maximum charge per check. Longer checks have waited for the node, behind other payers' queries. */
     static final Duration MAX_CHARGE_PER_CHECK = Duration.ofMillis(1);
+
+    private static final Rejection FORGED =
+            new Rejection(Rejection.Reason.WRONG_SIGNERS, "it is not signed with the current keys of its sender");
 
     private final Ledger ledger;
     private final LocalReaders local;
@@ -82,7 +87,7 @@ public final class ReaderAuthorizer implements RequestAuthorizer {
     @Override
     public CompletableFuture<AuthorizedRequest> authorize(
             GatewayRequest head, RequestProgress progress, AccessScope scope) {
-        boolean isPublic = publicScopes.stream().anyMatch(open -> open.covers(scope));
+        boolean isPublic = isPublic(scope);
         Optional<String> header = head.headers().find("authorization");
         if (header.isEmpty()) {
             return isPublic
@@ -99,6 +104,10 @@ public final class ReaderAuthorizer implements RequestAuthorizer {
         });
     }
 
+    private boolean isPublic(AccessScope scope) {
+        return publicScopes.stream().anyMatch(open -> open.covers(scope));
+    }
+
     /** Whether the request's token was accepted before and has not expired, and its account is its own payer. */
     public boolean hasSession(GatewayRequest head) {
         return sessionOf(head)
@@ -110,7 +119,7 @@ public final class ReaderAuthorizer implements RequestAuthorizer {
     /** Whether the request's token was checked against the ledger within the last second. */
     public boolean wasRecentlyChecked(GatewayRequest head) {
         return sessionOf(head)
-                .filter(session -> session.hasFreshDecision(nanoTime.getAsLong()))
+                .filter(session -> session.hasRecentDecision(nanoTime.getAsLong()))
                 .isPresent();
     }
 
@@ -141,7 +150,7 @@ public final class ReaderAuthorizer implements RequestAuthorizer {
 
     /** Whether an authorized request may also read another scope. Reads on the calling thread. */
     public boolean mayRead(AuthorizedRequest request, AccessScope scope) {
-        return publicScopes.stream().anyMatch(open -> open.covers(scope))
+        return isPublic(scope)
                 || request.reader()
                         .filter(reader -> permissions.decide(reader, scope).mayRead())
                         .isPresent();
@@ -205,18 +214,56 @@ public final class ReaderAuthorizer implements RequestAuthorizer {
     }
 
     /**
-     * Whether a transaction must be rejected before the node sees it. The node checks the sequence number before the signatures,
-     * so its rejection of a forged transaction would reveal what {@link #requireSender} withholds. Reads on the calling thread.
+     * Returns why a transaction must be rejected before the node sees it: the request may not {@linkplain #relayRefusal relay}
+     * it, or it is forged. The node checks the sequence number before the signatures, so its rejection of a forged transaction
+     * would reveal what {@link #requireSender} withholds. Reads on the calling thread.
      */
-    public boolean isForged(EncodedTransaction signed, AuthorizedRequest request) {
-        return isOtherSender(request, signed.transaction().body().sender()) && !verifier.isSignedBySender(signed);
+    public Optional<Rejection> refusal(EncodedTransaction signed, AuthorizedRequest request) {
+        AccountId sender = signed.transaction().body().sender();
+        return relayRefusal(request, sender)
+                .or(() -> isOtherSender(request, sender) && !verifier.isSignedBySender(signed)
+                        ? Optional.of(FORGED)
+                        : Optional.empty());
     }
 
-    /** Like {@link #isForged}, but does not block. */
-    public CompletableFuture<Boolean> isForgedAsync(EncodedTransaction signed, AuthorizedRequest request) {
-        return isOtherSender(request, signed.transaction().body().sender())
-                ? request.queue(workerOf(request.payer()), () -> isForged(signed, request))
-                : CompletableFuture.completedFuture(false);
+    /** Like {@link #refusal}, but does not block. */
+    public CompletableFuture<Optional<Rejection>> refusalAsync(EncodedTransaction signed, AuthorizedRequest request) {
+        AccountId sender = signed.transaction().body().sender();
+        return isOtherSender(request, sender) || needsRightToRelay(request, sender)
+                ? request.queue(workerOf(request.payer()), () -> refusal(signed, request))
+                : CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    /**
+     * Returns why a request may not send a transaction of another account. A ledger without members accepts any key, so a listed
+     * reader could otherwise store any amount under keys that nobody knows. Reads on the calling thread.
+     */
+    public Optional<Rejection> relayRefusal(AuthorizedRequest request, AccountId sender) {
+        return request.reader()
+                .filter(reader -> needsRightToRelay(request, sender) && !permissions.mayRelay(reader))
+                .map(reader -> new Rejection(
+                        Rejection.Reason.NOT_ADMITTED,
+                        "a listed reader may send only its own transactions; sign in as the sender " + sender
+                                + ", or have the role reader in the scope \"client\" granted to " + reader));
+    }
+
+    private boolean needsRightToRelay(AuthorizedRequest request, AccountId sender) {
+        return request.reader()
+                        .filter(reader ->
+                                !reader.equals(sender) && local.accounts().contains(reader))
+                        .isPresent()
+                && !permissions.hasOrganisations()
+                && !isPublic(AccessScope.CLIENT);
+    }
+
+    /** Throws an {@link HttpProblem} if the ledger has members, and an account is not one. Reads on the calling thread. */
+    public void requireAdmitted(AccountId account) {
+        if (permissions.hasOrganisations() && !permissions.isAdmitted(account)) {
+            throw HttpProblem.rejected(new Rejection(
+                    Rejection.Reason.NOT_ADMITTED,
+                    "account " + account + " is not admitted to this ledger; ask a gatekeeper "
+                            + LocalReaderRole.admissionAdvice(account)));
+        }
     }
 
     /** Whether a transaction is signed with its sender's current keys. Verifies and reads on the calling thread. */
@@ -236,8 +283,14 @@ public final class ReaderAuthorizer implements RequestAuthorizer {
                         new HttpProblem(ProblemType.MALFORMED_TOKEN, "expected Bearer ACCOUNT.UNTIL.KEY.SIGNATURE"));
     }
 
-    private static HttpProblem missingRole(AccountId account, AccessScope scope) {
+    private HttpProblem missingRole(AccountId account, AccessScope scope) {
         String detail = "account " + account + " needs the role reader in the scope \"" + scope.path() + "\"";
+        if (permissions.hasLocalReaders()) {
+            detail += "; ask this node's operator to run: tallystick admit " + account
+                    + (scope.equals(AccessScope.CLIENT) ? " (add --read for read access)" : " --read");
+        } else if (local.accounts().contains(account)) {
+            detail = "account " + account + " was removed from this ledger; ask a gatekeeper to admit it again";
+        }
         return new HttpProblem(ProblemType.MISSING_ROLE, detail);
     }
 
@@ -266,9 +319,10 @@ public final class ReaderAuthorizer implements RequestAuthorizer {
         try {
             Session session = known.isPresent() ? verifyAgain(known.get()) : signIn(header, head);
             long requestedAtNanos = nanoTime.getAsLong();
+            long height = ledger.state().permissionsHeight();
             AccessDecision decision = permissions.decide(session.token().account(), scope);
             GatewayPayer payer = decision.payer().orElse(head.address());
-            sessions.put(key, session.with(scope, new DatedDecision(decision, requestedAtNanos), payer));
+            sessions.put(key, session.with(scope, new DatedDecision(decision, requestedAtNanos, height), payer));
             return decision;
         } catch (HttpProblem invalid) {
             sessions.remove(key); // otherwise an old token could still cause work that is charged to its account
@@ -288,7 +342,8 @@ public final class ReaderAuthorizer implements RequestAuthorizer {
     }
 
     private Optional<AccessDecision> freshDecision(Optional<Session> session, AccessScope scope) {
-        return session.flatMap(known -> known.freshDecision(scope, nanoTime.getAsLong()));
+        return session.flatMap(known ->
+                known.freshDecision(scope, nanoTime.getAsLong(), ledger.state().permissionsHeight()));
     }
 
     /**

@@ -6,17 +6,20 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.QueryResult;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.members.Directory;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.gateway.internal.access.LocalReaders.ScopedRole;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
+import org.tallystick.internal.contract.LocalReaderRole;
+import org.tallystick.internal.contract.ProtocolRule;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 
 /**
  * Queries the ledger for an account's read permission, tier and group. Runs on the calling thread, so that authentication never
- * queues behind another client's slow query. Thread-safe.
+ * queues behind another client's slow query; only a removal before protocol 3 needs the node's key history. Thread-safe.
  */
 final class ReaderPermissions {
     /** A group name that cannot collide with an organisation's. */
@@ -24,6 +27,11 @@ final class ReaderPermissions {
 
     private final Ledger ledger;
     private final LocalReaders local;
+
+    /** Cached, because the directory can be large. */
+    private volatile OwnOrganisation own = new OwnOrganisation(-1, Optional.empty());
+
+    private record OwnOrganisation(long permissionsHeight, Optional<String> name) {}
 
     ReaderPermissions(Ledger ledger, LocalReaders local) {
         this.ledger = ledger;
@@ -37,7 +45,29 @@ final class ReaderPermissions {
         Optional<String> organisation = organisationOf(account);
         boolean isNamed = local.accounts().contains(account);
         Optional<ScopedRole> role = isNamed ? Optional.empty() : readingRole(account, scope);
-        return new AccessDecision(account, isNamed || role.isPresent(), payerOf(account, organisation, role));
+        boolean mayRead = isNamed || role.isPresent();
+        if (mayRead && organisation.isEmpty() && isRemoved(account)) {
+            return new AccessDecision(account, false, Optional.empty());
+        }
+        return new AccessDecision(account, mayRead, payerOf(account, organisation, role));
+    }
+
+    /** Whether an account may send the transactions of others, without counting the list of readers. */
+    boolean mayRelay(AccountId account) {
+        return isGovernor(account) || readingRole(account, AccessScope.CLIENT).isPresent();
+    }
+
+    boolean isAdmitted(AccountId account) {
+        return organisationOf(account).isPresent();
+    }
+
+    /** Whether {@code tallystick admit} gives access at this gateway. */
+    boolean hasLocalReaders() {
+        return hasOrganisations() && ProtocolRule.LOCAL_READERS.appliesTo(ledger.parameters());
+    }
+
+    private boolean isRemoved(AccountId account) {
+        return hasOrganisations() && ledger.state().isRemoved(account).join();
     }
 
     private Optional<ScopedRole> readingRole(AccountId account, AccessScope scope) {
@@ -45,7 +75,27 @@ final class ReaderPermissions {
                 new ScopedRole(AccessScope.READER_ROLE, scope.grantable().path());
         return Stream.concat(Stream.of(reader), local.rolesFor(scope))
                 .filter(role -> hasRole(account, role))
-                .findFirst();
+                .findFirst()
+                .or(() -> localReaderRole(scope).filter(role -> hasRole(account, role)));
+    }
+
+    private Optional<ScopedRole> localReaderRole(AccessScope scope) {
+        return hasLocalReaders()
+                ? ownOrganisation()
+                        .map(name -> new ScopedRole(
+                                LocalReaderRole.NAME, LocalReaderRole.enclosingScope(name, scope.path())))
+                : Optional.empty();
+    }
+
+    private Optional<String> ownOrganisation() {
+        long height = ledger.state().permissionsHeight();
+        OwnOrganisation known = own;
+        if (known.permissionsHeight() != height) {
+            Directory all = ledger.state().queryBlocking(new MembersContract.AllMembers());
+            known = new OwnOrganisation(height, all.organisationOf(ledger.nodeId()));
+            own = known;
+        }
+        return known.name();
     }
 
     private Optional<GatewayPayer> payerOf(
@@ -70,7 +120,7 @@ final class ReaderPermissions {
         return sponsor.flatMap(this::organisationOf).orElse(GUESTS_OF_GOVERNORS);
     }
 
-    private boolean hasOrganisations() {
+    boolean hasOrganisations() {
         return ledger.genesis().lists(MembersContract.ID);
     }
 

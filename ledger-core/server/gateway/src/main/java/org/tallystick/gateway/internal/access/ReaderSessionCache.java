@@ -14,8 +14,8 @@ import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.PayerTree;
 
 /**
- * Cache of verified access tokens and their authorization decisions. A decision is cached for one second, so revoking a role or
- * key takes that long. When the cache is full, the payer with the most sessions loses its oldest. Thread-safe.
+ * Cache of verified access tokens and their authorization decisions. A decision is cached until the members or roles change, and
+ * for at most one second, so revoking a key takes that long. When the cache is full, the payer with the most sessions loses its oldest. Thread-safe.
  */
 final class ReaderSessionCache {
     static final int MAX_SCOPES_PER_SESSION = 16;
@@ -27,8 +27,12 @@ final class ReaderSessionCache {
 
     private final CacheShares.CacheShare share;
 
-    /** A decision, and the time at which the ledger was queried for it. */
-    record DatedDecision(AccessDecision decision, long atNanos) {}
+    /** A decision, with the time and the ledger's permissions height just before the ledger was queried for it. */
+    record DatedDecision(AccessDecision decision, long atNanos, long permissionsHeight) {
+        private boolean isRecent(long nowNanos) {
+            return nowNanos - atNanos <= DECISION_TTL.toNanos();
+        }
+    }
 
     /**
      * An access token with verified signatures. Immutable.
@@ -37,16 +41,15 @@ final class ReaderSessionCache {
      */
     record Session(AccessToken token, GatewayPayer payer, Map<AccessScope, DatedDecision> decisions) {
         /** Returns the cached decision for a scope; empty if it is missing or stale. */
-        Optional<AccessDecision> freshDecision(AccessScope scope, long nowNanos) {
+        Optional<AccessDecision> freshDecision(AccessScope scope, long nowNanos, long permissionsHeight) {
             return Optional.ofNullable(decisions.get(scope))
-                    .filter(dated -> nowNanos - dated.atNanos() <= DECISION_TTL.toNanos())
+                    .filter(dated -> dated.isRecent(nowNanos) && dated.permissionsHeight() == permissionsHeight)
                     .map(DatedDecision::decision);
         }
 
-        /** Whether any cached decision is still fresh. */
-        boolean hasFreshDecision(long nowNanos) {
-            return decisions.keySet().stream()
-                    .anyMatch(scope -> freshDecision(scope, nowNanos).isPresent());
+        /** Whether any decision was made within the last second. */
+        boolean hasRecentDecision(long nowNanos) {
+            return decisions.values().stream().anyMatch(dated -> dated.isRecent(nowNanos));
         }
 
         /** Returns a copy with the decision added. A full session evicts its earlier decisions. */

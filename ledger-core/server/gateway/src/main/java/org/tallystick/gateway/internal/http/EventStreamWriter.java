@@ -17,7 +17,8 @@ import org.tallystick.gateway.internal.shares.GatewayCapacity;
 
 /**
  * Writes one event stream with backpressure. It requests a chunk from the {@link EventFeed} only after the socket has accepted
- * the previous one, and re-authorizes the reader before each. It ends when the channel closes, or with a final error event.
+ * the previous one, and re-authorizes the reader before and after reading each, so that no chunk has a block that follows the reader's
+ * removal. It ends when the channel closes, or with a final error event.
  * Confined to the connection's thread.
  */
 final class EventStreamWriter {
@@ -72,6 +73,7 @@ final class EventStreamWriter {
             dispatcher
                     .authorizeAgain(admitted)
                     .thenCompose(allowed -> feed.nextChunk(stream, from, admitted.request()))
+                    .thenCompose(chunk -> dispatcher.authorizeAgain(admitted).thenApply(stillAllowed -> chunk))
                     .whenCompleteAsync(this::onChunk, channel.eventLoop());
         }
     }

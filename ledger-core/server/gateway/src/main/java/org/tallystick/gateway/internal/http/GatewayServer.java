@@ -113,7 +113,7 @@ final class GatewayServer implements HiddenLedgerFilter.HiddenLedger {
         routes.addAll(new ListRoutes(ledger).routes());
         routes.addAll(new HistoryRoute(ledger).routes());
         routes.addAll(new AttachmentRoutes(ledger).routes());
-        routes.add(new DepositRoute(ledger, budgets, caches).route());
+        routes.add(new DepositRoute(ledger, budgets, caches, authorizer::requireAdmitted).route());
         routes.addAll(new StreamRoutes(ledger, feed).routes());
         return routes;
     }

@@ -90,7 +90,7 @@ public enum ProblemType {
      *
      * <p>Retry: no.
      *
-     * <p>Remedy: Have a role granted to it, or add it to {@code gateway.readers}.
+     * <p>Remedy: Run {@code tallystick admit ACCOUNT --read} at the node, or have a role granted to the account.
      */
     MISSING_ROLE(HttpStatus.FORBIDDEN, "MissingRole"),
     /**

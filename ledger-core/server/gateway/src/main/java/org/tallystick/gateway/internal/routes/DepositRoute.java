@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerAttachments;
 import org.tallystick.api.LedgerAttachments.DepositDraft;
@@ -58,10 +59,13 @@ public final class DepositRoute {
 
     private final Ledger ledger;
     private final WorkBudgets budgets;
+    private final Consumer<AccountId> admissionCheck;
     private final ActiveSchemas schemas;
     private final GatewayDepositQuotas quotas;
 
-    public DepositRoute(Ledger ledger, WorkBudgets budgets, CacheShares caches) {
+    /** @param admissionCheck throws an {@link HttpProblem} for an account that may not write */
+    public DepositRoute(Ledger ledger, WorkBudgets budgets, CacheShares caches, Consumer<AccountId> admissionCheck) {
+        this.admissionCheck = admissionCheck;
         this.ledger = ledger;
         this.budgets = budgets;
         this.schemas = new ActiveSchemas(ledger);
@@ -86,6 +90,7 @@ public final class DepositRoute {
     private CompletableFuture<GatewayResponse> deposit(AuthorizedRequest request) throws MalformedException {
         LedgerAttachments attachments = attachments();
         AccountId sender = request.reader().orElseThrow();
+        admissionCheck.accept(sender);
         DepositDraft draft = draftOf(request);
         int bytes = request.progress().bodySize();
         GatewayDepositQuotas.Reservation held = quotas.reserve(request.payer(), bytes);

@@ -133,6 +133,9 @@ public final class DraftRoutes {
             throws MalformedException {
         AccountId sender = AccountId.fromHex(draft.get("sender").text());
         authorizer.requireSender(request, sender);
+        authorizer.relayRefusal(request, sender).ifPresent(refusal -> {
+            throw HttpProblem.rejected(refusal);
+        });
         LaneState lane = laneState(sender, laneOf(draft)).join();
         Transaction.Builder builder = Transaction.builder(ledger.chainId(), sender)
                 .laneAndSequence(lane.lane(), lane.sequence())

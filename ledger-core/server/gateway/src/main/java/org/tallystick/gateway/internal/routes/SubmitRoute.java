@@ -54,8 +54,6 @@ public final class SubmitRoute {
     private static final String ENCODED_PATH = EncodedRoutes.PREFIX + "transactions";
     private static final int HEX_DIGITS_PER_BYTE = 2;
     private static final String SPONSOR_SIGNATURES = "sponsorSignatures";
-    private static final Rejection FORGED =
-            new Rejection(Rejection.Reason.WRONG_SIGNERS, "it is not signed with the current keys of its sender");
 
     private final Ledger ledger;
     private final WorkBudgets budgets;
@@ -152,7 +150,7 @@ public final class SubmitRoute {
     private CheckedTransaction check(AuthorizedRequest request) throws MalformedException {
         EncodedTransaction signed = readSubmission(request);
         Optional<Rejection> rejection =
-                authorizer.isForged(signed, request) ? Optional.of(FORGED) : ledger.check(signed.transaction());
+                authorizer.refusal(signed, request).or(() -> ledger.check(signed.transaction()));
         if (rejection.isPresent()) {
             throw problemOf(rejection.get());
         }
@@ -162,26 +160,32 @@ public final class SubmitRoute {
     private CompletableFuture<GatewayResponse> submit(
             EncodedTransaction signed, AuthorizedRequest request, boolean isEncoded) {
         if (request.progress().hadBudget()) {
-            return authorizer
-                    .isForgedAsync(signed, request)
-                    .thenCompose(
-                            isForged -> isForged ? rejectForged(signed, isEncoded) : relay(signed, request, isEncoded));
+            return relayUnlessRefused(signed, request, isEncoded);
         }
         return authorizer.isUrgent(signed, request).thenCompose(isUrgent -> {
             if (!isUrgent) {
                 throw budgets.exhausted();
             }
-            return relay(signed, request, isEncoded);
+            return relayUnlessRefused(signed, request, isEncoded);
         });
     }
 
-    /** The keys may have changed since the transaction has run. */
-    private CompletableFuture<GatewayResponse> rejectForged(EncodedTransaction signed, boolean isEncoded) {
+    private CompletableFuture<GatewayResponse> relayUnlessRefused(
+            EncodedTransaction signed, AuthorizedRequest request, boolean isEncoded) {
+        return authorizer
+                .refusalAsync(signed, request)
+                .thenCompose(refusal -> refusal.isPresent()
+                        ? refuse(signed, refusal.get(), isEncoded)
+                        : relay(signed, request, isEncoded));
+    }
+
+    /** The transaction may have run already: through another gateway, or before its sender's keys changed. */
+    private CompletableFuture<GatewayResponse> refuse(EncodedTransaction signed, Rejection refusal, boolean isEncoded) {
         if (!isEncoded) {
-            throw HttpProblem.undecided(FORGED, FORGED.message());
+            throw HttpProblem.undecided(refusal, refusal.message());
         }
         return CompletableFuture.completedFuture(
-                encoded(Refusals.ofSigned(signed.transaction().body(), new SubmitResult.Rejected(FORGED))));
+                encoded(Refusals.ofSigned(signed.transaction().body(), new SubmitResult.Rejected(refusal))));
     }
 
     private GatewayResponse encoded(SubmitResult result) {

@@ -26,6 +26,9 @@ const ORDINARY_REASONS = [
   'NOT_ANCHORED_YET',
 ];
 
+/** The remedy in the gateway's refusal of an account. */
+const ADMIT_COMMAND = /tallystick admit [0-9a-f]{64}/;
+
 /** The time allowed for the browser to start a download. */
 const DOWNLOAD_LIFETIME_MILLIS = 60_000;
 
@@ -137,6 +140,14 @@ function recoveryQuestion(recovery) {
 }
 
 /**
+ * A command for the user to copy.
+ * @param {string} command
+ */
+export function commandLine(command) {
+  return el('p', el('code.command', { lang: 'en' }, command));
+}
+
+/**
  * Explains an error in the user's language.
  * @param {Problem} error
  * @returns {HTMLElement}
@@ -150,6 +161,10 @@ export function problem(error) {
     console.error(error);
   }
   const lacksRole = status === FORBIDDEN && reason !== 'PROXY_REJECTED' && reason !== 'NOT_OWN_GOVERNOR';
+  const admission = ADMIT_COMMAND.exec(message ?? '')?.[0];
+  if (admission && !receipt && !revert && (lacksRole ? !isLimitedReader() : reason === 'NOT_ADMITTED')) {
+    return note('warn', el('p', t('problem.askOperator')), commandLine(lacksRole ? `${admission} --read` : admission));
+  }
   const isOrdinary = lacksRole || ORDINARY_REASONS.includes(reason ?? '');
   const roleAdvice = t(isLimitedReader() ? 'problem.hidden' : 'problem.noRole');
   const advice = lacksRole ? roleAdvice : (findText(`problem.${reason}`) ?? t('problem.other'));

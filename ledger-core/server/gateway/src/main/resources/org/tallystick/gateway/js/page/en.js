@@ -120,6 +120,7 @@ export const EN = {
   'problem.OUT_OF_RESOURCES': 'The contract, or one that it called, ran out of resources.',
   'problem.other': 'This did not work.',
   'problem.noRole': 'Your account may not read here yet. Give its id to a governor and ask for the role “reader”.',
+  'problem.askOperator': 'Your account lacks access. Ask the operator of this node to run:',
   'problem.hidden': 'This is hidden: your role does not let you read it. It may or may not exist.',
   'hidden.title': 'What you may read',
   'hidden.explanation': 'Your role shows you the blocks, and the data of these contracts. Everything else is hidden.',
@@ -282,9 +283,8 @@ export const EN = {
   'write.fees': 'On this ledger, each transaction costs a fee in {symbol}.',
   'write.needKey': 'First generate or import a key under {link}. This card then shows the next step.',
   'write.needBalance': 'You have no {symbol} yet. Ask a holder to transfer some to your account:',
-  'write.needAdmission':
-    'Your account is not admitted yet. Ask a governor to run this with the name of your organisation, and the other governors to approve it:',
-  'write.gatekeeper': 'A gatekeeper of your organisation needs no approval, and omits “propose”.',
+  'write.createKey': 'Create a key',
+  'write.needAdmission': 'Your account is not admitted yet. Ask the operator of your organisation’s node to run:',
 
   'network.title': 'Network',
   'network.summary': 'Diagram of the network. Validators: {count}. Links that are connected: {up} of {links}.',

@@ -121,6 +121,7 @@ export const NL = {
   'problem.OUT_OF_RESOURCES': 'Het contract, of een contract dat het aanriep, had te veel rekenwerk nodig.',
   'problem.other': 'Dit is niet gelukt.',
   'problem.noRole': 'Uw account mag hier nog niet lezen. Geef het id aan een bestuurder en vraag om de rol “reader”.',
+  'problem.askOperator': 'Uw account heeft geen toegang. Vraag de beheerder van deze node dit uit te voeren:',
   'problem.hidden': 'Dit is verborgen: met uw rol mag u het niet lezen. Het kan wel of niet bestaan.',
   'hidden.title': 'Wat u mag lezen',
   'hidden.explanation': 'Met uw rol ziet u de blokken, en de gegevens van deze contracten. De rest is verborgen.',
@@ -290,9 +291,9 @@ export const NL = {
   'write.fees': 'In dit grootboek kost elke transactie een bedrag in {symbol}.',
   'write.needKey': 'Maak of importeer eerst een sleutel onder {link}. Daarna ziet u hier de volgende stap.',
   'write.needBalance': 'U hebt nog geen {symbol}. Vraag een houder om een bedrag over te maken naar uw account:',
+  'write.createKey': 'Maak een sleutel',
   'write.needAdmission':
-    'Uw account is nog niet toegelaten. Vraag een bestuurder dit uit te voeren met de naam van uw organisatie, en de andere bestuurders om het goed te keuren:',
-  'write.gatekeeper': 'Een poortwachter van uw organisatie heeft geen goedkeuring nodig, en laat “propose” weg.',
+    'Uw account is nog niet toegelaten. Vraag de beheerder van de node van uw organisatie dit uit te voeren:',
 
   'network.title': 'Netwerk',
   'network.summary': 'Schema van het netwerk. Validators: {count}. Werkende verbindingen: {up} van {links}.',

@@ -160,15 +160,19 @@ class ReaderAuthorizerTest {
     }
 
     @Test
-    void aRevokedRoleLastsForTheSecondOfItsDecision() {
+    void aDecisionLastsForASecondUnlessARoleChanges() {
         GatewayRequest head = signedBy(TEMPORARY);
         assertThat(outcome(authorize(head, GRANTS))).isEqualTo("ok");
-        Town.decide(ledger, new AccessContract.Revoke(readerOfGrants(TEMPORARY)));
+        Town.call(ledger, Town.grant(1, 1, "a block that changes no permission"));
 
         runtime.advance(Duration.ofSeconds(1));
         assertThat(outcome(begin(head, GRANTS))).as("without a worker").isEqualTo("ok");
 
         runtime.advance(Duration.ofMillis(1));
+        assertThat(begin(head, GRANTS)).isNotDone();
+        runtime.runTasks();
+
+        Town.decide(ledger, new AccessContract.Revoke(readerOfGrants(TEMPORARY)));
         assertThat(outcome(authorize(head, GRANTS))).isEqualTo("403 MissingRole");
     }
 

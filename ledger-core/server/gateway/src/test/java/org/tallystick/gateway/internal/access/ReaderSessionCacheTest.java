@@ -35,7 +35,7 @@ class ReaderSessionCacheTest {
 
     @Test
     void aSessionKeepsABoundedNumberOfDecisions() {
-        DatedDecision decision = new DatedDecision(new AccessDecision(READER, true, Optional.empty()), 0);
+        DatedDecision decision = new DatedDecision(new AccessDecision(READER, true, Optional.empty()), 0, 0);
         Session session = new Session(STATEMENT, TestRequests.CLIENT, Map.of());
 
         for (int i = 0; i < 3 * ReaderSessionCache.MAX_SCOPES_PER_SESSION; i++) {

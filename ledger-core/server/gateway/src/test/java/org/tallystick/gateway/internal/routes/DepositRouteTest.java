@@ -62,7 +62,8 @@ class DepositRouteTest {
                 Ledger.class,
                 (proxy, method, values) ->
                         method.getName().equals("service") ? Optional.of(custodians) : method.invoke(ledger, values));
-        return new DepositRoute(node, new WorkBudgets(100, () -> 0), CacheShares.ofDedicatedPort()).route();
+        return new DepositRoute(node, new WorkBudgets(100, () -> 0), CacheShares.ofDedicatedPort(), account -> {})
+                .route();
     }
 
     private static void depositOften(Route route) throws Exception {

@@ -1,5 +1,5 @@
 // The overview's invitation to write a value to the built-in key-value store.
-import { actionButton, live, output } from '../actions.js';
+import { actionButton, commandLine, live, output, refresh } from '../actions.js';
 import { card, el, link, note } from '../elements.js';
 import { blockLink, number } from '../formats.js';
 import { callOnce } from '../forms.js';
@@ -59,6 +59,18 @@ function keyLink() {
   return link('key', t('key.title'));
 }
 
+/** A key that holds no funds needs no backup, so one button creates it. */
+function keyCreator() {
+  const result = output();
+  const button = actionButton(t('write.createKey'), result, async () => {
+    await signInWithNewKey();
+    button.blur(); // a live region is not redrawn while it has the focus
+    await refresh();
+    return [];
+  });
+  return [el('p', button), result, el('p', el('small', phrase('write.newKey', { link: keyLink() })))];
+}
+
 /**
  * @param {Requirement} requirement
  * @returns {Child}
@@ -68,18 +80,12 @@ function instructions(requirement) {
   const symbol = genesis.economy?.symbol;
   const rule = el('p', requirement === 'admission' ? t('write.permissioned') : phrase('write.fees', { symbol }));
   if (!account) {
-    return [rule, el('p', phrase('write.needKey', { link: keyLink() }))];
+    return [rule, requirement === 'admission' ? keyCreator() : el('p', phrase('write.needKey', { link: keyLink() }))];
   }
   if (requirement === 'balance') {
     return [rule, el('p', phrase('write.needBalance', { symbol })), el('p', el('code.command', account))];
   }
-  const command = `tallystick propose call members AdmitAccount organisation=ORGANISATION account=${account}`;
-  return [
-    rule,
-    el('p', t('write.needAdmission')),
-    el('p', el('code.command', { lang: 'en' }, command)),
-    el('p', el('small', t('write.gatekeeper'))),
-  ];
+  return [rule, el('p', t('write.needAdmission')), commandLine(`tallystick admit ${account}`)];
 }
 
 /** Shows the form as soon as the visitor may write, and until then what is missing. */
