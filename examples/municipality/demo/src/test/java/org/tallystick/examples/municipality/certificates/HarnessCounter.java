@@ -73,8 +73,9 @@ final class HarnessCounter {
         char[] passphrase = RandomPassphrases.generate().toCharArray();
         this.folder = new KeyFolder(keys, passphrase::clone);
         ledger.harness().advanceTo(Instant.parse("2027-03-01T09:00:00Z"));
-        Mandate mandate =
-                new Mandate(HarnessKit.TOWN, kit.service(), ledger.harness().custodians(HarnessKit.TOWN));
+        Mandate mandate = new Mandate(
+                        HarnessKit.TOWN, kit.service(), ledger.harness().custodians(HarnessKit.TOWN))
+                .cancellableWithin(0);
         CertificatesPart.addMandate(mandate);
         ledger.decide(mandate.printService(HarnessService.printerKey()).calls());
         ledger.appoint(HarnessKit.TOWN, Town.CERTIFICATE_OFFICER, officer, colleague);
