@@ -43,7 +43,8 @@ public final class WritePermissions {
 
     private WritePermissions() {}
 
-    static boolean isAdmitted(AccountId account, StateReads state) {
+    /** Returns whether an account is admitted. On the state of a block, a positive answer is usually cached. */
+    public static boolean isAdmitted(AccountId account, StateReads state) {
         return MemberCache.payerOf(account, state).isPresent();
     }
 

@@ -22,6 +22,7 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.internal.contract.ProtocolRule;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.Violation;
+import org.tallystick.internal.execution.WritePermissions;
 import org.tallystick.internal.node.GatekeeperAccounts.Gatekeeper;
 import org.tallystick.internal.query.SenderAdmission;
 import org.tallystick.model.AccountId;
@@ -243,7 +244,7 @@ final class AutomaticAdmission implements SenderAdmission {
     }
 
     private boolean isAdmitted(AccountId account) {
-        return MembersState.organisationOf(members(), account).isPresent();
+        return WritePermissions.isAdmitted(account, supervisor.node().chain().head());
     }
 
     /** False for a call that is exempt from admission, and for one with the wrong signers. */

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -50,10 +51,14 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.members.QuotaRecords.Quota;
+import org.tallystick.contract.members.QuotaRecords.SetAccountQuota;
 import org.tallystick.contract.store.LogContract;
 import org.tallystick.fixtures.Postgres;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.bootstrap.HttpGateway;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /** The guide's sales service on PostgreSQL, as a remote client of a real node. */
@@ -333,7 +338,28 @@ class OutboxOnPostgresIT {
     }
 
     @Test
-    void anOldRowWaitsForAnOperatorAndThatOfAnotherAccountIsLeftToIt() {
+    void aCallOutlastsAFullStateQuota() {
+        startService();
+        sell(1, 100);
+        awaitIncompleteRows(0);
+        AccountId account = service.getBean(AccountClient.class).id();
+        String organisation = ledger().query(new MembersContract.OrganisationOf(account))
+                .join()
+                .orElseThrow();
+        Optional<Quota> room = Optional.of(new Quota(1 << 30, 1 << 20));
+        decide(new SetAccountQuota(organisation, Optional.of(account), Optional.of(new Quota(1 << 30, 200))));
+        long height = ledger().head().height();
+        sell(2, 100);
+        awaitThat(() -> ledger().head().height() > height);
+
+        decide(new SetAccountQuota(organisation, Optional.of(account), room));
+
+        awaitIncompleteRows(0);
+        assertThat(soldOnLedger()).containsExactly(1L, 2L);
+    }
+
+    @Test
+    void anOldRowWaitsForAnOperatorOnlyIfItsKeyCouldExpireAndThatOfAnotherAccountIsLeftToIt() {
         startService();
         service.getBean(ModulithOutbox.class).stop();
         LongStream.rangeClosed(1, 4).forEach(id -> sell(id, 100));
@@ -342,6 +368,12 @@ class OutboxOnPostgresIT {
                 "update event_publication set publication_date = now() - ?::interval where serialized_event like ?";
         sql.update(age, "85 hours", "%sale-1%");
         sql.update(age, "83 hours", "%sale-2%");
+        sql.update(age, "400 days", "%sale-4%");
+        sql.update( // as if they had been stored before the ledger was raised to protocol 3
+                "update event_publication set serialized_event = replace(serialized_event, ?, ?)"
+                        + " where serialized_event similar to '%sale-(1|2)%'",
+                Long.toString(OutboxEntry.PERMANENT),
+                Long.toString(Duration.ofDays(7).toMillis()));
         sql.update(
                 "update event_publication set serialized_event = replace(serialized_event, ?, 'other')"
                         + " where serialized_event like '%sale-3%'",
