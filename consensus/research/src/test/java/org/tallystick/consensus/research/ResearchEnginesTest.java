@@ -66,7 +66,7 @@ class ResearchEnginesTest {
     void minimmitDoesNotCongestSlowLinksWithEmptyBlocks() {
         ConsensusEngine engine = new MinimmitEngine();
 
-        assertPasses(Scenario.random(1014, engine), engine);
+        assertPasses(Scenario.random(1014, engine).withProtocol(1), engine);
     }
 
     /** Links on which a call takes several view timeouts, so that the validators keep sending summaries of their votes. */
@@ -75,7 +75,7 @@ class ResearchEnginesTest {
     void antiEntropyDoesNotCongestSlowLinks() {
         ConsensusEngine engine = new JolteonEngine();
 
-        assertPasses(Scenario.random(1_052_487, engine), engine);
+        assertPasses(Scenario.random(1_052_487, engine).withProtocol(1), engine);
     }
 
     /** Two of three servers run, and only one of them has the last entry. */
@@ -84,7 +84,7 @@ class ResearchEnginesTest {
     void aRaftCandidateWithAStaleLogDoesNotPostponeTheElectionOfAnother() {
         ConsensusEngine engine = new RaftEngine();
 
-        assertPasses(Scenario.random(1_053_113, engine), engine);
+        assertPasses(Scenario.random(1_053_113, engine).withProtocol(1), engine);
     }
 
     @ParameterizedTest

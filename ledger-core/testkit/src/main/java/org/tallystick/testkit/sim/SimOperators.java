@@ -21,6 +21,7 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
+import org.tallystick.model.Parameters;
 import org.tallystick.testkit.SimCrypto;
 
 /**
@@ -71,10 +72,15 @@ public final class SimOperators {
         return Duration.ofSeconds(2L * random.nextInt(4));
     }
 
-    /** Raises the protocol. */
+    /** Raises the protocol to the latest version. */
     public void raiseProtocol() {
-        Release release = Release.protocol(2, 0).withGracePeriod(gracePeriod());
-        governors.decide(now -> now.parameters().protocol() == 1 ? List.of(release) : List.of());
+        raiseProtocol(Parameters.MAX_PROTOCOL);
+    }
+
+    /** Raises the protocol to a version, unless the ledger has at least that. */
+    public void raiseProtocol(int protocol) {
+        Release release = Release.protocol(protocol, 0).withGracePeriod(gracePeriod());
+        governors.decide(now -> now.parameters().protocol() < protocol ? List.of(release) : List.of());
     }
 
     /** Removes the clerk, and an observer if there is one, and admits them again. */

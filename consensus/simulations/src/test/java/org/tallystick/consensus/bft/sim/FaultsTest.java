@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.consensus.bft.BftSimEngine;
@@ -47,6 +48,22 @@ class FaultsTest {
         for (ByzantineBehaviour behaviour : new BftSimEngine().byzantine()) {
             assertGood(scenario(List.of(behaviour.name()), 0, List.of()), behaviour.name());
         }
+    }
+
+    @Test
+    void mostScenariosStartOnTheLatestProtocolAndSomeRaiseEachEarlierOne() {
+        int latest = 0;
+        Set<Integer> raised = new TreeSet<>();
+        for (long seed = 1; seed <= 200; seed++) {
+            Scenario scenario = Scenario.random(seed, new BftSimEngine());
+            int protocol = scenario.shape().parameters().protocol();
+            latest += protocol == Parameters.MAX_PROTOCOL ? 1 : 0;
+            if (ScenarioText.of(scenario).contains("raise-protocol")) {
+                raised.add(protocol);
+            }
+        }
+        assertThat(latest).isGreaterThan(140);
+        assertThat(raised).containsExactly(1, 2);
     }
 
     @Test

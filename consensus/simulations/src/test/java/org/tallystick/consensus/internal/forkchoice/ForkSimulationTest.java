@@ -32,6 +32,11 @@ class ForkSimulationTest {
         return SimRun.run(Scenario.random(seed, engine), SimCrypto.MOCK, new LedgerNodes(engine));
     }
 
+    /** Runs a seed on the protocol on which it has found a bug; the hashes of another one can change the course of the run. */
+    private static SimRun.Result replay(long seed, SimEngine engine) {
+        return SimRun.run(Scenario.random(seed, engine).withProtocol(1), SimCrypto.MOCK, new LedgerNodes(engine));
+    }
+
     @ParameterizedTest
     @MethodSource("engines")
     @LongRun
@@ -58,22 +63,22 @@ class ForkSimulationTest {
     @Test
     @Tag("slow")
     void aMinerWithACorruptDiskStops() {
-        assertThat(play(200_443, new PowSimEngine()).violations()).isEmpty();
+        assertThat(replay(200_443, new PowSimEngine()).violations()).isEmpty();
     }
 
     /** Regression: two miners had forgotten their nondeterministic blocks when the rejections arrived, and finalised them. */
     @Test
     @Tag("slow")
     void aMinerAbandonsABranchThatIsRejectedLate() {
-        assertThat(play(1_046_381, new PowSimEngine()).violations()).isEmpty();
+        assertThat(replay(1_046_381, new PowSimEngine()).violations()).isEmpty();
     }
 
     /** Clients had their receipts from an authority that kept its seals to itself; the others were not done yet. */
     @Test
     @Tag("slow")
     void aFaultyAuthorityMayBeTheFirstToHoldABlockFinal() {
-        assertThat(play(705_404, new PoaSimEngine()).violations()).isEmpty();
-        assertThat(play(715_139, new PoaSimEngine()).violations()).isEmpty();
+        assertThat(replay(705_404, new PoaSimEngine()).violations()).isEmpty();
+        assertThat(replay(715_139, new PoaSimEngine()).violations()).isEmpty();
     }
 
     /** Else it works on a chain of its own, and comes to hold that final, as in the runs 101079, 100563 and 503949 once. */

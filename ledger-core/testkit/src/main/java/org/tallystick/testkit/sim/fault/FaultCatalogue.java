@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.tallystick.model.Parameters;
 import org.tallystick.testkit.sim.Fault;
 import org.tallystick.testkit.sim.FaultType;
 import org.tallystick.testkit.sim.FaultType.Scope;
@@ -49,7 +50,14 @@ public final class FaultCatalogue {
             change(Kind.ROTATE),
             change(Kind.PARAMETERS),
             rules("upgrade-contract", SimOperators::upgradeContract),
-            rules("raise-protocol", SimOperators::raiseProtocol),
+            new FaultType(
+                    ProtocolRaise.NAME,
+                    Scope.RULES,
+                    false,
+                    Parameters.MAX_PROTOCOL,
+                    2,
+                    Parameters.MAX_PROTOCOL,
+                    value -> new ProtocolRaise((int) value)),
             rules("change-members", SimOperators::changeMembers),
             rules("change-keys", SimOperators::changeKeys),
             plain("rolled-back-stores", Scope.CLUSTER, new RolledBackStores()),

@@ -170,6 +170,17 @@ public record Scenario(
                 costs);
     }
 
+    /** Returns a copy whose ledger starts on another protocol version. */
+    public Scenario withProtocol(int protocol) {
+        return with(new SimCluster.Shape(
+                shape.validators(),
+                shape.observers(),
+                shape.twins(),
+                shape.byzantine(),
+                shape.parameters().toBuilder().protocol(protocol).build(),
+                shape.engine()));
+    }
+
     /** Generates a scenario for an engine's {@linkplain SimEngine#of default adapter}. */
     public static Scenario random(long seed, ConsensusEngine engine) {
         return random(seed, SimEngine.of(engine));
@@ -182,7 +193,19 @@ public record Scenario(
     public static Scenario random(long seed, SimEngine engine) {
         Scenario changed = withChanges(withFaults(seed, engine), engine, FaultType.Scope.VALIDATORS, 2);
         changed = withChanges(changed, engine, FaultType.Scope.CALLS, 23);
-        return withSyncFaults(withOutage(withChanges(changed, engine, FaultType.Scope.RULES, 5), engine), engine);
+        changed = withOutage(withChanges(changed, engine, FaultType.Scope.RULES, 5), engine);
+        return withRandomProtocol(withSyncFaults(changed, engine));
+    }
+
+    /** Starts on an earlier protocol if the scenario raises it, and in every tenth other one; otherwise on the latest. */
+    private static Scenario withRandomProtocol(Scenario scenario) {
+        SplittableRandom random = randomSource(scenario.seed(), 31);
+        boolean raises = scenario.faults().stream()
+                .anyMatch(fault -> fault.fault().name().equals("raise-protocol"));
+        return scenario.withProtocol(
+                raises || random.nextInt(10) == 0
+                        ? random.nextInt(1, Parameters.MAX_PROTOCOL)
+                        : Parameters.MAX_PROTOCOL);
     }
 
     /**

@@ -25,7 +25,8 @@ import org.tallystick.testkit.sim.fault.FaultCatalogue;
 /**
  * Formats a scenario as one line of space-separated {@code name=value} pairs, so that a run can be reproduced from its output.
  * A fault is {@code name[=number]@height+delay~duration:machine#seed}, in nanoseconds; faults are separated by semicolons.
- * Every name must appear exactly once, in any order; only {@code outage} and {@code costs} may be omitted, if there are none.
+ * Every name must appear exactly once, in any order; only {@code outage} and {@code costs} may be omitted, if there are none,
+ * and {@code protocol}, if it is 1.
  */
 public final class ScenarioText {
     private static final Pattern DELAY = Pattern.compile("([0-9]{1,18})([mun]?s|)");
@@ -60,6 +61,9 @@ public final class ScenarioText {
                 + " pause=" + scenario.pause() + " malicious-client=" + scenario.maliciousClient() + " heights="
                 + scenario.heights()
                 + " min-duration=" + scenario.minDuration() + " faults=" + faults
+                + (shape.parameters().protocol() == 1
+                        ? ""
+                        : " protocol=" + shape.parameters().protocol())
                 + scenario.outage().map(outage -> " outage=" + outage.text()).orElse("")
                 + (scenario.costs().equals(SimCosts.NONE)
                         ? ""
@@ -79,6 +83,7 @@ public final class ScenarioText {
         Parameters usual = Scenario.parameters(
                         read.number("view-timeout"), read.number("max-view-timeout"), read.number("block-transactions"))
                 .toBuilder()
+                .protocol(read.fields.containsKey("protocol") ? read.number("protocol") : 1)
                 .engineSettings(Bytes.wrap(HexFormat.of().parseHex(read.take("settings"))))
                 .build();
         Parameters parameters = outage.isPresent() ? SimOutage.withLongLifetime(usual) : usual;
