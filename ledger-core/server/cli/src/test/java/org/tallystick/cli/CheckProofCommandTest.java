@@ -38,6 +38,7 @@ import org.tallystick.contract.approvals.ApprovalsContract.PrepareOrder;
 import org.tallystick.contract.approvals.ApprovalsContract.Step;
 import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.AccountId;
@@ -255,6 +256,7 @@ class CheckProofCommandTest {
         Office office = new Office("officer", "town");
         PrivateKey anna = officer("anna", office);
         PrivateKey bram = officer("bram", office);
+        cluster.decide(new MembersContract.AdmitAccount(cluster.name(0), office.account()));
         AccountClient relay = ledger.account(anna);
         ContractCodec codec = ledger.state().codec(Prepare.class);
         Hash hash = ApprovalsContract.hashOf(steps);

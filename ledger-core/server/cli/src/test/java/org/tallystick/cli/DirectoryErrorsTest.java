@@ -20,6 +20,7 @@ import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.NodeId;
@@ -158,6 +159,9 @@ class DirectoryErrorsTest extends Terminal {
                 "second",
                 PrivateKey.fromSeed(new byte[PrivateKey.SEED_SIZE]).publicKey(),
                 new NodeId(recoveryKey.publicKey()));
+        ledger.account(recoveryKey)
+                .call(new MembersContract.AdmitNode("developer", second.node()))
+                .join();
         List<Validator> both = List.of(ledger.config().validators().get(0), second);
         BlockRef head = ledger.head();
         RecoveryStatement statement = new RecoveryStatement(

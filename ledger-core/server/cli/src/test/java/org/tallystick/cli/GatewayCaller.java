@@ -13,6 +13,7 @@ import java.util.Map;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.internal.codec.JsonText;
@@ -25,6 +26,11 @@ final class GatewayCaller {
 
     GatewayCaller(Ledger ledger) {
         this.gateway = ledger.service(HttpGateway.class).orElseThrow().uri();
+        // A first write at the node admits the key, which a gateway never does.
+        ledger.account(key)
+                .withIdempotencyKey("first")
+                .call(new BatchContract.CloseKey())
+                .join();
     }
 
     static Map<?, ?> parse(String json) throws MalformedException {

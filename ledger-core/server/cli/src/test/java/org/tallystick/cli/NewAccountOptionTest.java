@@ -104,7 +104,12 @@ class NewAccountOptionTest {
 
         assertThat(run(command, Exit.REJECTED)).contains("never seen the account " + unseen, "add --new-account");
         assertThat(hasSeen(unseen)).isFalse();
-        run(command + " --new-account", Exit.OK);
+        if (template.matches(
+                "(log|kv) transfer .*")) { // the confirmed call reaches the ledger, which has a rule of its own
+            assertThat(run(command + " --new-account", Exit.REJECTED)).contains("TransferNotAccepted");
+        } else {
+            run(command + " --new-account", Exit.OK);
+        }
     }
 
     @Test

@@ -44,6 +44,7 @@ import org.tallystick.contract.approvals.ApprovalsContract.Run;
 import org.tallystick.contract.approvals.ApprovalsContract.Step;
 import org.tallystick.contract.approvals.ApprovalsContract.StepResult;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.AccountId;
@@ -247,6 +248,10 @@ class SeveralCallsTest {
         List<PrivateKey> keys = List.of(PrivateKey.generate(random), PrivateKey.generate(random));
         List<AccountId> staff =
                 keys.stream().map(key -> AccountCodec.idOf(key.publicKey())).toList();
+        node.settings()
+                .client(ledger)
+                .call(new MembersContract.AdmitAccount("developer", office.account()))
+                .join();
         String grant = "propose call access GrantToGuest terms.upTo=unlimited holder.scope= holder.role=";
         run(grant + "registrar holder.account=" + account, Exit.OK);
         for (AccountId officer : staff) {

@@ -42,7 +42,7 @@ class StandbyTest {
             var issue = new TokenContract.Issue("EUR", account.id(), Amount.of(5));
 
             assertThat(ledger.query(new RegistryContract.AllVersions()).join().versionOf("token"))
-                    .isEqualTo(1);
+                    .isEqualTo(2);
             assertThat(ledger.health().state()).isEqualTo(Health.State.STARTING);
             assertThat(ledger.operations().listenAddress()).isEmpty();
             assertThat(ledger.operations().metrics()).isNotNull();

@@ -152,7 +152,7 @@ class StarterTest {
             assertThat(sql.queryForList(tables, String.class, "TALLYSTICK"))
                     .contains("LEDGER_BELL_RUNG_EVENTS")
                     .doesNotContain("LEDGER_TOKEN_BALANCES")
-                    .hasSizeLessThan(15);
+                    .hasSizeLessThan(20);
         });
         host().withPropertyValues("tallystick.sql.schema=", "tallystick.sql.contracts=token")
                 .run(context -> {
