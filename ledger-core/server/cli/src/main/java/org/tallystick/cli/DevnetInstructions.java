@@ -48,7 +48,8 @@ final class DevnetInstructions {
             String engine,
             Map<String, Optional<String>> explorers,
             Map<String, AccountId> accounts,
-            Hash asset) {}
+            Hash asset,
+            boolean hasMembers) {}
 
     /** A shell command, and a text that its output contains. */
     record Step(String command, String expected) {}
@@ -138,6 +139,9 @@ final class DevnetInstructions {
                         RunningDevnet.SYMBOL)));
         lines.add(row("", "The CLI signs as node1; for alice, append --key accounts/alice.p12."));
         lines.add(row("", "In the explorer, import accounts/alice.pem under My key."));
+        if (summary.hasMembers()) {
+            lines.add(row("", "To let a key of your own write, run " + CLI + " admit ACCOUNT."));
+        }
         lines.add("");
         lines.add((hasProofs() ? "Write, read and prove" : "Write and read")
                 + " a value. Paste this into another terminal:");

@@ -190,7 +190,13 @@ final class RunningDevnet implements CommandTarget, AutoCloseable {
         for (String name : DevnetDirectory.ACCOUNTS) {
             accounts.put(name, directory.account(name));
         }
-        return new DevnetInstructions.Summary(directory.path(), genesis().engine(), explorers, accounts, asset());
+        return new DevnetInstructions.Summary(
+                directory.path(),
+                genesis().engine(),
+                explorers,
+                accounts,
+                asset(),
+                genesis().lists(Genesis.MEMBERS_CONTRACT));
     }
 
     Reply status() throws IOException, InterruptedException {

@@ -213,7 +213,8 @@ class DevnetCommandTest extends Terminal {
                         "bft",
                         explorers,
                         Map.of("alice", account("alice")),
-                        account("asset").hash()),
+                        account("asset").hash(),
+                        /* hasMembers= */ true),
                 variables);
     }
 
