@@ -66,8 +66,9 @@ class MarketTest {
     }
 
     private long buy(long cents) throws ContractRevert {
-        harness.call(buyer, new TokenContract.Approve(euro, escrow, Amount.of(cents), deadline));
-        return harness.call(buyer, new Escrow.Buy(seller, item, price(cents), deadline));
+        TokenContract.Approve allow = new TokenContract.Approve(euro, escrow, Amount.of(cents), deadline);
+        Escrow.Buy buy = new Escrow.Buy(seller, item, price(cents), deadline);
+        return harness.call(buyer, CallBatch.of(allow, buy)).of(buy);
     }
 
     private Call<?> bid(long lot, long cents) {

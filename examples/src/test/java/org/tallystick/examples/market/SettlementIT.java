@@ -180,13 +180,11 @@ class SettlementIT {
     /** Opens a trade that the seller only has to deliver. */
     private long agree(long item, Instant deadline) {
         Amount amount = euro.parse("20.00");
-        buyer.call(new TokenContract.Approve(asset, ESCROW.account(), amount, deadline))
-                .join();
         seller.call(new ItemRegistry.Approve(item, Optional.of(ESCROW.account())))
                 .join();
-        return buyer.call(new Escrow.Buy(seller.id(), item, new Price(asset, amount), deadline))
-                .join()
-                .value();
+        TokenContract.Approve allow = new TokenContract.Approve(asset, ESCROW.account(), amount, deadline);
+        Escrow.Buy buy = new Escrow.Buy(seller.id(), item, new Price(asset, amount), deadline);
+        return buyer.call(CallBatch.of(allow, buy)).join().value().of(buy);
     }
 
     private long offer(long item, Instant endsAt) {

@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contract.AllowedWhilePaused;
 import org.tallystick.contract.Call;
@@ -20,11 +22,16 @@ import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.Unit;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.contract.ProtocolRule;
+import org.tallystick.internal.contract.ReleaseRules;
+import org.tallystick.internal.contract.SinceProtocol;
+import org.tallystick.internal.contract.SystemAccounts;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.support.Experimental;
@@ -50,6 +57,12 @@ public final class TokenContract extends RecordContract {
 
     private static final Bytes ASSET_TAG = Bytes.utf8("tallystick/asset");
     private static final String REVOCATION = "revocation";
+
+    /** The accounts of all built-in contracts, also of those that a ledger has not added. Only the governors' can spend. */
+    private static final Set<AccountId> CANNOT_SPEND = ReleaseRules.builtInNames().stream()
+            .map(name -> new ContractId(name).account())
+            .filter(account -> !account.equals(SystemAccounts.GOVERNANCE))
+            .collect(Collectors.toUnmodifiableSet());
 
     /**
      * Creates an asset of the sender, without supply, and returns its id. Its decimals and cap never change.
@@ -99,7 +112,7 @@ public final class TokenContract extends RecordContract {
      * Moves an amount from the sender to another account.
      *
      * @param asset see {@link #assetId}
-     * @param to who receives it; need not have been seen before
+     * @param to who receives it; need not have been seen before. See {@link CannotReceive}
      * @param amount more than zero
      * @param memo for the parties' own use; it is stored on-chain permanently, so it must contain no personal data
      */
@@ -127,9 +140,10 @@ public final class TokenContract extends RecordContract {
      *
      * @param amount the total that the spender may take; zero revokes the allowance
      * @param expiresAt the first time at which it cannot be used; after the block's time, unless the amount is zero
-     * @param expected if present, the call reverts unless exactly this much is left of the earlier allowance, expired or not.
-     *     Use it to change an allowance, since the spender could otherwise take the old amount just before the change, and the new
-     *     one after it
+     * @param expected what is left of the earlier allowance, expired or not; zero if it is spent or revoked. The call reverts if
+     *     that is another amount, so the spender cannot take the old amount just before the change and the new one after it.
+     *     From protocol 3 it is {@linkplain ExpectedAllowanceMissing required} to replace an allowance, and never prevents a
+     *     revocation
      */
     @Label(in = "en", value = "Allow {spender} to take up to {amount} until {expiresAt}. Asset: {asset}.")
     @Label(
@@ -142,7 +156,7 @@ public final class TokenContract extends RecordContract {
             Instant expiresAt,
             @Unit("{asset}") Optional<Amount> expected)
             implements Call<Void> {
-        /** Replaces the earlier allowance, whatever is left of it. */
+        /** Grants a first allowance, or revokes one. */
         public Approve(Hash asset, AccountId spender, Amount amount, Instant expiresAt) {
             this(asset, spender, amount, expiresAt, Optional.empty());
         }
@@ -328,6 +342,37 @@ public final class TokenContract extends RecordContract {
             Hash asset, @Unit("{asset}") Amount current) implements Reason {}
 
     /**
+     * An {@link Approve} without {@code expected} would replace an allowance that is active, or that the spender has used.
+     *
+     * @param current what is left of that allowance
+     */
+    @Label(
+            in = "en",
+            value = "{spender} has {current} left of an earlier allowance, and may just have used it."
+                    + " To replace it, pass what is left as the field expected.")
+    @Label(
+            in = "nl",
+            value = "{spender} heeft nog {current} over van een eerdere machtiging, en kan die net hebben gebruikt."
+                    + " Vul dat in als verwacht restant om haar te vervangen.")
+    @Experimental
+    @SinceProtocol(3)
+    public record ExpectedAllowanceMissing(
+            Hash asset, AccountId spender, @Unit("{asset}") Amount current) implements Reason {}
+
+    /** The recipient is a built-in contract that could never spend the tokens. */
+    @Label(
+            in = "en",
+            value = "{account} is a built-in contract that cannot spend tokens, so they would be lost."
+                    + " Choose another recipient.")
+    @Label(
+            in = "nl",
+            value = "{account} is een ingebouwd contract dat niets kan uitgeven, dus het tegoed zou verloren gaan."
+                    + " Kies een andere ontvanger.")
+    @Experimental
+    @SinceProtocol(3)
+    public record CannotReceive(AccountId account) implements Reason {}
+
+    /**
      * An asset's stored metadata. Any account can use any symbol, so only the id or the issuer identifies an asset.
      *
      * @param decimals the number of digits after the decimal point
@@ -408,6 +453,9 @@ public final class TokenContract extends RecordContract {
             table("allowances", AllowanceKey.class, StoredAllowance.class);
     private final StateMap<AccountId, Long> generations = unorderedTable("generations", AccountId.class, Long.class);
 
+    /** Empty in version 1, which lacks the table. */
+    private final Optional<AllowanceUses> uses;
+
     /** Creates the first version. Instances are stateless. */
     public TokenContract() {
         this(VERSION);
@@ -419,6 +467,14 @@ public final class TokenContract extends RecordContract {
         super(ID.name(), version);
         labels("en", TokenLabels.ENGLISH);
         labels("nl", TokenLabels.DUTCH);
+        if (version == VERSION) {
+            uses = Optional.empty();
+        } else {
+            labels("en", TokenLabels.ENGLISH_SINCE_VERSION_2);
+            labels("nl", TokenLabels.DUTCH_SINCE_VERSION_2);
+            uses = Optional.of(new AllowanceUses(
+                    unorderedTable("allowanceUses", AllowanceUses.SpenderKey.class, AllowanceUses.SpenderUse.class)));
+        }
         call(CreateAsset.class, this::createAsset);
         call(Issue.class, this::issue);
         voidCall(
@@ -480,6 +536,7 @@ public final class TokenContract extends RecordContract {
 
     private Hash issue(Issue call, CallContext context) throws ContractRevert {
         Hash id = assetId(context.sender(), call.symbol());
+        requireRecipient(context, id, call.to());
         Asset asset = assets.get(context, id).orElseGet(() -> new Asset(context.sender(), call.symbol(), Amount.ZERO));
         // This also keeps every balance and total within the range of an amount.
         Amount available =
@@ -503,9 +560,27 @@ public final class TokenContract extends RecordContract {
 
     private void move(CallContext context, Hash asset, AccountId from, AccountId to, Amount amount)
             throws ContractRevert {
+        requireRecipient(context, asset, to);
         debit(context, asset, from, amount); // first, so that a self-transfer leaves the balance unchanged
         balances.update(context, new Holding(asset, to), Amount.ZERO, amount::plus);
         context.emit(new Transferred(asset, from, to, amount));
+    }
+
+    private void requireRecipient(CallContext context, Hash asset, AccountId to) throws ContractRevert {
+        if (CANNOT_SPEND.contains(to) && applies(ProtocolRule.NO_STRANDED_TOKENS, context)) {
+            require(becomesReward(context, asset, to), new CannotReceive(to));
+        }
+    }
+
+    /** Staking pays out whatever the fee account holds of the fee token, which is the only asset of that account. */
+    private boolean becomesReward(CallContext context, Hash asset, AccountId to) {
+        return to.equals(Genesis.FEES_CONTRACT.account())
+                && ((SystemContext) context).hasCall(Genesis.STAKING_CONTRACT.name(), "")
+                && assets.get(context, asset).map(Asset::issuer).equals(Optional.of(to));
+    }
+
+    private static boolean applies(ProtocolRule rule, CallContext context) {
+        return rule.appliesTo(((SystemContext) context).config().parameters());
     }
 
     private void debit(CallContext context, Hash asset, AccountId from, Amount amount) throws ContractRevert {
@@ -534,17 +609,26 @@ public final class TokenContract extends RecordContract {
         AccountId owner = context.sender();
         requireAsset(context, call.asset());
         AllowanceKey key = key(context, owner, call.asset(), call.spender());
-        if (call.expected().isPresent()) {
-            Amount current = allowance(context, key).map(Allowance::amount).orElse(Amount.ZERO);
-            require(current.equals(call.expected().get()), new AllowanceChanged(call.asset(), current));
+        boolean hasExpectedRule = applies(ProtocolRule.EXPECTED_ALLOWANCES, context)
+                && !((SystemContext) context).isCallerOlderThan(ProtocolRule.EXPECTED_ALLOWANCES);
+        Optional<Amount> left = call.expected()
+                .map(expected -> allowance(context, key).map(Allowance::amount).orElse(Amount.ZERO));
+        boolean wasExpected = left.isPresent() && left.equals(call.expected());
+        if (left.isPresent() && !(hasExpectedRule && call.amount().isZero())) {
+            require(wasExpected, new AllowanceChanged(call.asset(), left.get()));
         }
         if (((SystemContext) context).decision().isPresent()) {
             guardAgainstStaleGrant(call, key, context);
         }
         if (call.amount().isZero()) {
             allowances.remove(context, key);
+            uses.ifPresent(table -> table.recordRevocation(context, key, wasExpected));
         } else {
             require(context.timestamp().isBefore(call.expiresAt()), new AllowanceExpired(call.expiresAt()));
+            if (hasExpectedRule && !wasExpected) {
+                requireNothingToReplace(context, key);
+            }
+            uses.ifPresent(table -> table.recordGrant(context, key));
             allowances.put(
                     context,
                     key,
@@ -555,6 +639,17 @@ public final class TokenContract extends RecordContract {
                             removals(context, call.spender())));
         }
         context.emit(new Approved(call.asset(), owner, call.spender(), call.amount(), call.expiresAt()));
+    }
+
+    /** An allowance that has ended unused cannot add to the next one. */
+    private void requireNothingToReplace(CallContext context, AllowanceKey key) throws ContractRevert {
+        Optional<Allowance> earlier = allowance(context, key);
+        Amount left = earlier.map(Allowance::amount).orElse(Amount.ZERO);
+        boolean isActive = !left.isZero()
+                && context.timestamp().isBefore(earlier.orElseThrow().expiresAt());
+        require(
+                !isActive && !uses.orElseThrow().isUsed(context, key),
+                new ExpectedAllowanceMissing(key.asset(), key.spender(), left));
     }
 
     /** Anybody can delay an approved order or proposal, so one that grants must not undo a later revocation or reduction. */
@@ -609,6 +704,7 @@ public final class TokenContract extends RecordContract {
                             before.ownerRemovals(),
                             before.spenderRemovals()));
         }
+        uses.ifPresent(table -> table.recordUse(context, key, available.equals(call.amount())));
         move(context, call.asset(), call.from(), call.to(), call.amount());
     }
 

@@ -59,5 +59,15 @@ final class TokenLabels {
             transferred = overgemaakt
             """;
 
+    static final String ENGLISH_SINCE_VERSION_2 = """
+            allowanceUses = use of the latest allowances
+            """;
+
+    static final String DUTCH_SINCE_VERSION_2 = """
+            allowanceUses = gebruik van de laatste machtigingen
+            grantedIn = verleend in
+            used = gebruikt
+            """;
+
     private TokenLabels() {}
 }

@@ -44,6 +44,11 @@ public enum ProtocolRule {
         this.since = since;
     }
 
+    /** Returns the first protocol version that has this rule. */
+    public int since() {
+        return since;
+    }
+
     /** Returns whether a ledger with these parameters has this rule. */
     public boolean appliesTo(Parameters parameters) {
         return parameters.protocol() >= since;

@@ -1,6 +1,7 @@
 package org.tallystick.internal.contract;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Rules for release names and version numbers. They affect receipts, so they change only with the protocol version. */
 public final class ReleaseRules {
@@ -34,6 +35,11 @@ public final class ReleaseRules {
     /** Returns whether a name is reserved for a built-in contract. */
     public static boolean isBuiltIn(String name) {
         return FROM_GENESIS.contains(name) || ADDED_ONCE.contains(name);
+    }
+
+    /** Returns the names that are reserved for built-in contracts. */
+    public static List<String> builtInNames() {
+        return Stream.concat(FROM_GENESIS.stream(), ADDED_ONCE.stream()).toList();
     }
 
     /** Says that a ledger lacks a contract, and how to add it if it is built in. */

@@ -39,6 +39,9 @@ public interface SystemContext extends CallContext, ApprovalContext {
     /** Returns whether an account is that of an active contract. */
     boolean isContractAccount(AccountId account);
 
+    /** Returns whether the sender is a contract whose code was active before a rule that now applies. Not metered. */
+    boolean isCallerOlderThan(ProtocolRule rule);
+
     /** Reverts if an emergency stop has paused a call of this contract. A call that does the work of others checks those. */
     void requireRunning(Object call) throws ContractRevert;
 

@@ -35,6 +35,7 @@ import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.internal.contract.Decision;
 import org.tallystick.internal.contract.IdempotencyKeys;
 import org.tallystick.internal.contract.LibraryReverts;
+import org.tallystick.internal.contract.ProtocolRule;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.execution.SystemContract.Privilege;
 import org.tallystick.internal.governance.GatekeeperRevocations;
@@ -392,6 +393,12 @@ final class ContractCallContext implements SystemContext, BridgeContext {
     @Override
     public boolean isContractAccount(AccountId account) {
         return contracts.byId().keySet().stream().anyMatch(id -> id.account().equals(account));
+    }
+
+    @Override
+    public boolean isCallerOlderThan(ProtocolRule rule) {
+        return path.size() > 1
+                && ProtocolHeights.isOlder(path.get(path.size() - 2), rule, parent.versions(), this::read);
     }
 
     @Override

@@ -56,6 +56,7 @@ final class ReleaseActivation {
                     && remainsActive(config, block)) {
                 if (release.isProtocol()) {
                     schedule(block, config, release.version(), next);
+                    ProtocolHeights.record(block, config.parameters().protocol(), release.version(), since);
                     write(RegistryContract.ID, RegistryState.activate(registry, release, since), block);
                     upgradeBuiltIns(release.version(), since, block);
                 } else {

@@ -164,6 +164,21 @@ class NewAccountOptionTest {
         run("call token Approve asset=EUR amount=1 expected=0 spender=" + unseen + FAR_FUTURE, Exit.REJECTED);
     }
 
+    @Test
+    void theConfirmationDoesNotSendTokensToABuiltInContract() {
+        assertThat(run(transferTo("contract:token") + " --new-account", Exit.REJECTED))
+                .contains("contract:token is a built-in contract that cannot spend tokens");
+    }
+
+    @Test
+    void aSpenderIsSeenAndItsAllowanceIsReplacedWithWhatTheRevertNames() {
+        String approve = "call token Approve asset=EUR spender=" + newAccount() + FAR_FUTURE;
+        run(approve + " amount=100 --new-account", Exit.OK);
+
+        assertThat(run(approve + " amount=50", Exit.REJECTED)).contains("has 100 EUR left", "the field expected");
+        run(approve + " amount=50 expected=100", Exit.OK);
+    }
+
     private static AccountId newAccount() {
         return AccountCodec.idOf(PrivateKey.generate(new SecureRandom()).publicKey());
     }

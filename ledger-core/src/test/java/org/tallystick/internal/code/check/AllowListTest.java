@@ -209,7 +209,7 @@ class AllowListTest {
      * library's records, to which deployed code links even if they are experimental.
      */
     @ParameterizedTest
-    @CsvSource({"2, f5882ff91c67", "3, dc9dbdeb5810"})
+    @CsvSource({"2, f5882ff91c67", "3, 32410259d298"})
     void theListChangesOnlyWithTheProtocol(int protocol, String digest) throws IOException {
         Map<String, Listed> records = new HashMap<>();
         for (String name : LibraryClasses.internalNames()) {

@@ -57,10 +57,13 @@ class AllowancesTest {
         for (Call<?> later : List.of(
                 new Approve(euro, shop, Amount.ZERO, tomorrow),
                 new TokenContract.RevokeAllowances(),
-                new Approve(euro, shop, Amount.of(99), tomorrow),
-                new Approve(euro, shop, Amount.of(100), tomorrow.minusSeconds(1)))) {
-            ApprovalsContract.Run concurrent = harness.approve(office, grant);
-            harness.order(office, grant);
+                replace(100, 99, tomorrow),
+                replace(100, 100, tomorrow.minusSeconds(1)))) {
+            ApprovalsContract.Run concurrent = harness.approve(office, replace(100, 100, tomorrow));
+            long left = harness.query(new AllowanceOf(euro, office.account(), shop))
+                    .map(allowance -> allowance.amount().units())
+                    .orElse(0L);
+            harness.order(office, replace(left, 100, tomorrow));
             assertThat(harness.call(shop, concurrent).failure()).isEmpty();
 
             ApprovalsContract.Run stale = harness.approve(office, grant);
@@ -83,7 +86,7 @@ class AllowancesTest {
         assertThat(allowance()).isEmpty();
         assertThat(harness.query(new BalanceOf(euro, alice))).isEqualTo(Amount.of(50));
         assertThat(harness.query(new BalanceOf(euro, bob))).isEqualTo(Amount.of(50));
-        assertThat(harness.state()).hasSize(before.size() + 1);
+        assertThat(harness.state()).hasSize(before.size() + 2); // Bob's balance, and the record of the use
     }
 
     @Test
@@ -126,7 +129,7 @@ class AllowancesTest {
         Approve lower = new Approve(euro, shop, Amount.of(20), tomorrow, Optional.of(Amount.of(50)));
         take(50);
         assertReverts(new AllowanceChanged(euro, Amount.ZERO), () -> harness.call(alice, lower));
-        approve(50);
+        harness.call(alice, replace(0, 50, tomorrow));
         harness.call(alice, lower);
         assertAllowanceIs(20);
     }
@@ -205,6 +208,10 @@ class AllowancesTest {
 
     private void approve(long amount) throws ContractRevert {
         harness.call(alice, new Approve(euro, shop, Amount.of(amount), tomorrow));
+    }
+
+    private Approve replace(long expected, long amount, Instant expiresAt) {
+        return new Approve(euro, shop, Amount.of(amount), expiresAt, Optional.of(Amount.of(expected)));
     }
 
     private void take(long amount) throws ContractRevert {
