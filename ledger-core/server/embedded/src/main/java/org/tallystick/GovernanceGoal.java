@@ -17,6 +17,7 @@ import org.tallystick.model.ContractCode;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.LedgerException;
+import org.tallystick.node.internal.ContractComparison;
 import org.tallystick.node.internal.MemberCard;
 import org.tallystick.node.internal.ProposalSubmitter;
 import org.tallystick.node.internal.ReleaseProposer;

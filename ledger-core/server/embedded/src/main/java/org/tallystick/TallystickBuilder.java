@@ -29,6 +29,7 @@ import org.tallystick.node.ExtensionRegistry;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingsFile;
+import org.tallystick.node.internal.ChangedContracts;
 import org.tallystick.node.internal.DevelopmentReleases;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.spi.storage.StorageException;
@@ -62,7 +63,8 @@ public final class TallystickBuilder {
     /**
      * Adds the application's smart contracts, for typed calls, queries and events. A new ledger starts with their code. On an
      * existing one, a new or edited contract runs only after a {@linkplain Tallystick#release release}, or in
-     * {@linkplain #development development mode}; until then the log and the node's health have a warning.
+     * {@linkplain #development development mode}; until then the log and the node's health have a warning. An edit
+     * that keeps the active version number fails the opening instead, if this node's account is the only governor.
      */
     public TallystickBuilder contracts(Contract<?>... added) {
         contracts.addAll(List.of(added));
@@ -189,7 +191,8 @@ public final class TallystickBuilder {
      * for calls. A node of a ledger with other validators does not wait for them; see {@link Ledger#ready()}.
      *
      * @throws StorageException if another process has the directory open, or data that it had is missing
-     * @throws LedgerException if a setting, the passphrase or an address is wrong, or development mode cannot release a contract
+     * @throws LedgerException if a setting, the passphrase or an address is wrong, a {@linkplain #contracts contract} was edited
+     *     without a new version number, or development mode cannot release it
      * @throws IllegalArgumentException if a contract of a new ledger fails the code check; lists each problem with its line
      */
     public Tallystick open() {
@@ -272,6 +275,7 @@ public final class TallystickBuilder {
             if (home.settings().flag(Setting.DEVELOPMENT)) {
                 releaseEdits(new DevelopmentReleases(ledger, account), isReady, own);
             }
+            rejectChangedContracts(ledger, account, home.settings(), own);
             if (isReady) {
                 unreleased.refresh(ledger);
             }
@@ -284,6 +288,17 @@ public final class TallystickBuilder {
             }
             throw e;
         }
+    }
+
+    private static void rejectChangedContracts(
+            Ledger ledger, AccountClient account, NodeSettings settings, List<Contract<?>> own) {
+        String release = "open the ledger, and call ledger.release(contract).join()";
+        if (new DevelopmentReleases(ledger, account).obstacle().isEmpty()) {
+            release += ". While you develop, Tallystick.builder(directory).development(true) releases each edit";
+        }
+        ChangedContracts changed = new ChangedContracts(ledger, settings);
+        changed.reject(own, new ChangedContracts.Remedies(release, "leave it out of Tallystick.open or contracts"));
+        changed.rejectInApplication();
     }
 
     private Ledger openNode(NodeDirectory home, List<Contract<?>> own, UnreleasedContracts unreleased) {

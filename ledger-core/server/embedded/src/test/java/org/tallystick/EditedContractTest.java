@@ -10,6 +10,7 @@ import static org.tallystick.CounterBuilds.count;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -51,8 +52,79 @@ class EditedContractTest {
     }
 
     @Test
-    void anEditNeverPreventsOpeningAndTheAdvisedReleaseWorks() throws Exception {
-        open(false).close();
+    void changedCodeUnderTheActiveVersionPreventsOpeningAndEachRemedyWorks() throws Exception {
+        Contract<?> first = builds.counter(1, 100);
+        open(false, first).close();
+
+        Contract<?> edited = builds.counter(1, 200);
+        assertThatThrownBy(() -> open(false, edited))
+                .isInstanceOf(LedgerException.class)
+                .hasMessageContainingAll(
+                        "Counter differs from version 1",
+                        "set its version to 2",
+                        "ledger.release",
+                        "development(true)",
+                        "another compiler",
+                        "leave it out");
+        assertThat(Thread.getAllStackTraces().keySet())
+                .noneMatch(thread -> thread.getName().startsWith("tallystick"));
+
+        try (Tallystick ledger = open(false)) {
+            assertThat(activeVersion(ledger)).isEqualTo(1);
+        }
+        Contract<?> second = builds.counter(2, 200);
+        try (Tallystick ledger = open(false, second)) {
+            assertThat(count(ledger, second)).as("before the release").isEqualTo(100);
+            ledger.release(second).join();
+            assertThat(count(ledger, second)).isEqualTo(300);
+        }
+        Contract<?> third = builds.counter(2, 1_000);
+        try (Tallystick ledger = open(true, third)) {
+            assertThat(count(ledger, third)).isEqualTo(1_300);
+        }
+        open(false, third).close();
+    }
+
+    @Test
+    void commentsAndEarlierVersionsDoNotPreventOpening() throws Exception {
+        open(false, builds.counter(1, 1)).close();
+        Contract<?> commented = builds.compile("// A comment moves the lines.\n" + SOURCE);
+        try (Tallystick ledger = open(false, commented)) {
+            ledger.release(builds.counter(2, 10)).join();
+        }
+
+        for (Contract<?> earlier : List.of(builds.counter(1, 1), commented)) {
+            try (Tallystick ledger = open(false, earlier)) {
+                assertThat(activeVersion(ledger)).isEqualTo(2);
+            }
+        }
+    }
+
+    @Test
+    void anEditAfterDevelopmentModeHasNumberedTheVersionsPreventsOpening() throws Exception {
+        open(true, builds.counter(1, 1)).close();
+        open(true, builds.counter(1, 10)).close();
+
+        Contract<?> edited = builds.counter(1, 100);
+        assertThatThrownBy(() -> open(false, edited)).hasMessageContaining("set its version to 3");
+    }
+
+    @Test
+    void changedSettingsAndCodeThatFailsTheCheckPreventOpening() throws Exception {
+        open(false, new Fee(new Fee.Settings(3)), builds.counter(1, 1)).close();
+
+        assertThatThrownBy(() -> open(false, new Fee(new Fee.Settings(4)))).hasMessageContaining("Fee differs");
+        Contract<?> invalid = builds.compile(SOURCE.replace("+ 1;", "+ System.nanoTime();"));
+        assertThatThrownBy(() -> open(false, invalid)).hasMessageContainingAll("Counter differs", "nanoTime");
+        open(false, new Fee(new Fee.Settings(3))).close();
+    }
+
+    @Test
+    void belowProtocol3AnEditNeverPreventsOpeningAndTheAdvisedReleaseWorks() throws Exception {
+        Tallystick.builder(temporary.resolve("ledger"))
+                .genesis(genesis -> genesis.protocol(2))
+                .open()
+                .close();
         Contract<?> first = builds.counter(1, 1);
         try (Tallystick ledger = open(false, first)) {
             assertThat(ledger.health().describe()).contains("not on the ledger", "ledger.release(new Counter())");
@@ -128,7 +200,7 @@ class EditedContractTest {
             assertThat(ledger.config().governance().orElseThrow().threshold()).isEqualTo(1);
         }
 
-        Contract<?> edited = builds.counter(2, 10);
+        Contract<?> edited = builds.counter(1, 10);
         try (Tallystick ledger = open(true, edited)) {
             assertThat(count(ledger, edited)).isEqualTo(1);
             assertThat(ledger.governance().status().join().orElseThrow().open()).isEmpty();

@@ -44,6 +44,13 @@ public final class VersionRewriter {
                 new ContractCode(code.id(), version, code.schema(), code.mainClass(), code.settings(), classes));
     }
 
+    /** Returns whether {@link #withVersion} has assigned the number of a contract with records. */
+    public static boolean isRewritten(ContractCode code) {
+        RewriteDetector detector = new RewriteDetector();
+        baseClassOf(code).accept(detector, ClassReader.SKIP_DEBUG);
+        return detector.isRewritten;
+    }
+
     /** Returns the topmost superclass of the main class that is part of the code. */
     private static ClassReader baseClassOf(ContractCode code) {
         ClassReader reader = readerOf(code, code.mainClass());
@@ -89,6 +96,33 @@ public final class VersionRewriter {
             if (isBelowSettings) {
                 method.visitInsn(Opcodes.SWAP);
             }
+        }
+    }
+
+    /** Recognises the work of {@link ConstructorRewriter}: a compiler discards no argument of {@code super(id, version)}. */
+    private static final class RewriteDetector extends ClassVisitor {
+        private boolean isRewritten;
+
+        RewriteDetector() {
+            super(Opcodes.ASM9);
+        }
+
+        @Override
+        public MethodVisitor visitMethod(int access, String name, String type, String signature, String[] exceptions) {
+            return new MethodVisitor(api) {
+                private boolean hasDiscarded;
+
+                @Override
+                public void visitInsn(int opcode) {
+                    hasDiscarded |= opcode == Opcodes.POP;
+                }
+
+                @Override
+                public void visitMethodInsn(
+                        int opcode, String owner, String method, String descriptor, boolean isInterface) {
+                    isRewritten |= hasDiscarded && owner.equals(RECORD_CONTRACT) && method.equals("<init>");
+                }
+            };
         }
     }
 

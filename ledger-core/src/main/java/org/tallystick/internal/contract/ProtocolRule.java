@@ -36,7 +36,10 @@ public enum ProtocolRule {
     PERMANENT_IDEMPOTENCY_KEYS(3),
 
     /** Quotas apply from the admission of the second organisation. */
-    QUOTAS_FROM_SECOND_MEMBER(3);
+    QUOTAS_FROM_SECOND_MEMBER(3),
+
+    /** The node of a sole governor does not start with changed code under a contract's active version. */
+    NO_IGNORED_EDITS(3);
 
     private final int since;
 

@@ -26,6 +26,7 @@ import org.tallystick.node.NodeHost;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.ProcessMetrics;
 import org.tallystick.node.Setting;
+import org.tallystick.node.internal.ChangedContracts;
 import org.tallystick.node.internal.JoiningNode;
 import org.tallystick.node.internal.ReadinessService;
 import org.tallystick.projection.SqlProjection;
@@ -159,6 +160,12 @@ final class RunCommand implements Local {
                 builder, settings.flag(Setting.PROJECTION) ? Optional.of(projection(settings)) : Optional.empty());
         progress.onOpeningStore();
         Ledger ledger = builder.open();
+        try {
+            new ChangedContracts(ledger, settings).rejectInApplication();
+        } catch (RuntimeException e) {
+            ledger.close();
+            throw e;
+        }
         progress.opened(ledger);
         return ledger;
     }

@@ -18,6 +18,7 @@ import org.tallystick.model.SafeText;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingException;
+import org.tallystick.node.internal.ChangedContracts;
 import org.tallystick.node.internal.DevelopmentReleases;
 import org.tallystick.node.internal.ReleaseProposer;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -32,13 +33,16 @@ import org.tallystick.support.internal.Throwables;
  *
  * <ul>
  * <li>On a development ledger, startup waits until they are active, and fails if they cannot be activated.
- * <li>Otherwise, with {@link #PROPERTY}, a background thread proposes or approves them until the proposal passes. It
+ * <li>Otherwise, startup fails for {@linkplain ChangedContracts an edit without a new version number}.
+ * <li>With {@link #PROPERTY}, a background thread proposes or approves them until the proposal passes. It
  *     begins when the application is ready.
  * </ul>
  */
 final class ContractReleases implements SmartLifecycle {
     static final String PROPERTY = "tallystick.propose-releases";
 
+    private static final ChangedContracts.Remedies REMEDIES =
+            new ChangedContracts.Remedies("and start with " + PROPERTY + "=true", "remove its bean");
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final Duration INTERVAL_AFTER_FAILURE = Duration.ofSeconds(30);
 
@@ -75,7 +79,12 @@ final class ContractReleases implements SmartLifecycle {
     public void start() {
         if (isDevelopmentLedger()) {
             releaseNow();
-        } else if (proposes) {
+            return;
+        }
+        ChangedContracts changed = new ChangedContracts(ledger, settings);
+        changed.reject(ContractBeans.unwrap(beans), REMEDIES);
+        changed.rejectInApplication();
+        if (proposes) {
             if (ledger.genesis().governance().isEmpty()) {
                 throw new SettingException("remove " + PROPERTY + ": this ledger has no governors");
             }

@@ -10,6 +10,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -124,6 +125,29 @@ class ContractReleasesTest {
                             .isEqualTo(7);
                     Hosts.ring(context, 1);
                 });
+    }
+
+    @Test
+    void changedCodeUnderTheActiveVersionFailsTheStartAndEachRemedyWorks() throws Exception {
+        developmentHostWith(SOURCE).run(context -> assertThat(context).hasNotFailed());
+        String edited = SOURCE.replace("41", "42");
+
+        developmentHostWith(edited)
+                .withPropertyValues("tallystick.development=false")
+                .run(context -> assertThat(new LedgerFailureAnalyzer()
+                                .analyze(context.getStartupFailure())
+                                .getDescription())
+                        .contains("Answer differs from version 1", "set its version to 2", "another compiler")
+                        .contains("tallystick.propose-releases=true", "remove its bean"));
+
+        new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(LedgerAutoConfiguration.class))
+                .withPropertyValues("tallystick.directory=" + directory.resolve("ledger"), "tallystick.listen=127.0.0.1:0")
+                .run(context -> assertThat(versionOf("answer", context.getBean(Ledger.class))).isEqualTo(1));
+        developmentHostWith(edited.replace("\", 1)", "\", 2)"))
+                .withPropertyValues("tallystick.development=false", "tallystick.propose-releases=true")
+                .run(context -> await().atMost(Duration.ofMinutes(1))
+                        .until(() -> versionOf("answer", context.getBean(Ledger.class)) == 2));
     }
 
     /** One validator, and three governors who must all approve. */
