@@ -132,7 +132,9 @@ module org.tallystick.core {
     exports org.tallystick.internal.policy to
             org.tallystick.testkit;
     exports org.tallystick.internal.query to
-            org.tallystick.client;
+            org.tallystick.cli,
+            org.tallystick.client,
+            org.tallystick.gateway;
     exports org.tallystick.internal.remote to
             org.tallystick.client,
             org.tallystick.gateway;

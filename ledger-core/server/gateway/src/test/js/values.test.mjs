@@ -254,3 +254,14 @@ test('a schema cannot make a few bytes decode to many values', () => {
   assert.ok(decode({ types }, { type: 'R16' }, fromHex('00')));
   assert.deepEqual(decode({ types }, { type: 'optional', of: { type: 'Empty' } }, fromHex('01')), {});
 });
+
+test('a retention class without a cancellation period gets 72 hours', () => {
+  const schema = builtInSchema('attachments-1.json');
+  const fields = { dataClass: { organisation: 'town', name: 'benefits' }, days: 30, nodes: [] };
+  const hoursOf = (call) => decodeCall(schema, encodeCall(schema, 'SetClass', call)).value.cancellationHours;
+
+  assert.equal(hoursOf(fields), 72);
+  assert.equal(hoursOf({ ...fields, cancellationHours: undefined }), 72);
+  assert.equal(hoursOf({ ...fields, cancellationHours: 0 }), 0);
+  assert.throws(() => hoursOf({ ...fields, cancellationHours: null }), MALFORMED);
+});

@@ -65,6 +65,17 @@ class ErasurePageIT extends InBrowser {
                 .doesNotContain("Saartje");
     }
 
+    private void showsTheDefaultCancellationPeriod(Page page) {
+        page.evaluate("location.hash = '#/contracts/attachments'");
+        Locator form = page.locator("details:has(label:has-text('cancellation period in hours') input)")
+                .last();
+        form.locator("summary").first().click();
+        assertThat(form.locator("label:has-text('cancellation period in hours') input")
+                        .inputValue())
+                .isEqualTo("72");
+        inspect(page, "retention-class-en-1280");
+    }
+
     private static void orderErasure(Ledger ledger) {
         Town.decide(
                 ledger,
@@ -105,6 +116,7 @@ class ErasurePageIT extends InBrowser {
                     .click();
             see(page, "Order 1: cancelled");
             inspect(page, "called-off-en-1280");
+            showsTheDefaultCancellationPeriod(page);
             deposit(phone, "deposit-nl-360", "Onderteken en verstuur", "Definitief in blok");
             deposit(page, "deposit-en-1280", "Sign and send", "Final in block");
             assertThat(ledger.attachments().about(Town.id(MUNICIPALITY), Optional.empty()))

@@ -102,6 +102,14 @@ abstract class CustodianClusterFixture {
         open(node, UnaryOperator.identity());
     }
 
+    /** Chooses immediate erasure, so that a test can follow an order to its receipt. */
+    void defineClass(AccountClient controller, List<PublicKey> nodeKeys, Instant until) {
+        controller.call(new SetClass(BENEFITS, 7 * 365, 0, nodeKeys)).join();
+        controller
+                .call(new AllowReading(BENEFITS, new ReadGrant("caseworker", "assessment", until)))
+                .join();
+    }
+
     @BeforeEach
     void createNetwork() {
         cluster = LocalCluster.in(directory)
@@ -128,14 +136,8 @@ abstract class CustodianClusterFixture {
                 .forEach((role, person) -> calls.add(new AccessContract.Grant(
                         new AccessContract.Holder(role, id(person), "town"), AccessContract.Terms.UNLIMITED)));
         cluster.decide(calls.toArray(Call<?>[]::new));
-        AccountClient controller = node(TOWN).account(OFFICER);
-        List<PublicKey> nodeKeys = custodianKeys();
-        Instant until = node(TOWN).now().plus(Duration.ofDays(365));
-        DataClass benefits = new DataClass("town", "benefits");
-        controller.call(new SetClass(benefits, 7 * 365, 0, nodeKeys)).join();
-        controller
-                .call(new AllowReading(benefits, new ReadGrant("caseworker", "assessment", until)))
-                .join();
+        defineClass(
+                node(TOWN).account(OFFICER), custodianKeys(), node(TOWN).now().plus(Duration.ofDays(365)));
         long height = node(TOWN).head().height();
         open(NEIGHBOUR);
         open(ARCHIVE);
@@ -144,7 +146,7 @@ abstract class CustodianClusterFixture {
                         node.operations().peers().size() == 2 && node.head().height() >= height));
         until(() -> cluster.nodes().stream()
                 .allMatch(node ->
-                        node.query(new RulesOf(benefits)).join().invited().isEmpty()));
+                        node.query(new RulesOf(BENEFITS)).join().invited().isEmpty()));
     }
 
     @AfterEach

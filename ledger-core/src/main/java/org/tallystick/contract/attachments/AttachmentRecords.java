@@ -34,6 +34,9 @@ public final class AttachmentRecords {
     /** Wildcard for {@link CheckIn#holdsFor}: the node stores attachments for every organisation that lists it. */
     public static final String EVERY_ORGANISATION = "*";
 
+    /** The cancellation period of a retention class whose {@link SetClass} names none, in hours. */
+    public static final int DEFAULT_CANCELLATION_HOURS = 72;
+
     /** Number of custodians that must sign for a deposit. */
     static final int MIN_CUSTODIANS = 2;
 
@@ -70,6 +73,11 @@ public final class AttachmentRecords {
                 throw new IllegalArgumentException(
                         "a cancellation period has 0 to 720 hours, not " + cancellationHours);
             }
+        }
+
+        /** Sets the cancellation period to {@value AttachmentRecords#DEFAULT_CANCELLATION_HOURS} hours, also in an existing class. */
+        public SetClass(DataClass dataClass, int days, List<PublicKey> nodes) {
+            this(dataClass, days, DEFAULT_CANCELLATION_HOURS, nodes);
         }
     }
 

@@ -38,12 +38,18 @@ public final class JsonValueReader {
         return read(type, json, ValueJson::parse);
     }
 
+    /** Like {@link #read(FieldType, JsonNode)}, for a record whose omitted fields have defaults, given as text by name. */
+    public static RecordValue readWithDefaults(RecordType type, JsonNode json, Map<String, String> defaults)
+            throws MalformedException {
+        return record(type, json, ValueJson::parse, defaults);
+    }
+
     /** Like {@link #read(FieldType, JsonNode)}, with another notation for scalars. */
     public static Object read(FieldType type, JsonNode json, ScalarParser scalars) throws MalformedException {
         if (type instanceof RecordType record) {
-            return record(record, json, scalars);
+            return record(record, json, scalars, Map.of());
         } else if (type instanceof FieldType.Variant variant) {
-            return record(optionNamedIn(json, variant), json, scalars);
+            return record(optionNamedIn(json, variant), json, scalars, Map.of());
         } else if (type instanceof FieldType.Maybe maybe) {
             return json.isNull() ? Optional.empty() : Optional.of(read(maybe.of(), json, scalars));
         } else if (type instanceof FieldType.Sequence list) {
@@ -83,7 +89,8 @@ public final class JsonValueReader {
                             new RecordType.Field(ValueJson.KEY, type.key(), false, Optional.empty()),
                             new RecordType.Field(ValueJson.VALUE, type.value(), false, Optional.empty())));
             for (JsonNode item : json.list(type.maxItems())) {
-                List<Object> keyAndValue = record(entryType, item, scalars).values();
+                List<Object> keyAndValue =
+                        record(entryType, item, scalars, Map.of()).values();
                 entries.add(Map.entry(keyAndValue.get(0), keyAndValue.get(1)));
             }
         }
@@ -129,7 +136,9 @@ public final class JsonValueReader {
                 + variant.options().stream().map(RecordType::name).toList());
     }
 
-    private static RecordValue record(RecordType type, JsonNode json, ScalarParser scalars) throws MalformedException {
+    private static RecordValue record(
+            RecordType type, JsonNode json, ScalarParser scalars, Map<String, String> defaults)
+            throws MalformedException {
         List<String> names = type.fields().stream().map(RecordType.Field::name).toList();
         for (Map.Entry<String, JsonNode> member : json.members().entrySet()) {
             if (!names.contains(member.getKey()) && !member.getKey().equals(ValueJson.TYPE)) {
@@ -139,7 +148,10 @@ public final class JsonValueReader {
         List<Object> values = new ArrayList<>();
         for (RecordType.Field field : type.fields()) {
             JsonNode member = json.members().get(field.name());
-            if (member == null && !(field.type() instanceof FieldType.Maybe)) {
+            if (member == null && defaults.containsKey(field.name())) {
+                values.add(scalars.parse(field.type(), defaults.get(field.name())));
+                continue;
+            } else if (member == null && !(field.type() instanceof FieldType.Maybe)) {
                 throw json.error(field.name() + " is missing; " + type.name() + " has the fields " + names);
             }
             values.add(member == null ? Optional.empty() : read(field.type(), member, scalars.forField(type, field)));

@@ -3,6 +3,7 @@ package org.tallystick.cli;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,6 +24,7 @@ import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.contract.PersonalParts;
+import org.tallystick.internal.query.CallDefaults;
 import org.tallystick.internal.schema.JsonValueReader;
 import org.tallystick.internal.schema.JsonValueReader.ScalarParser;
 import org.tallystick.internal.schema.ValueJson;
@@ -69,9 +71,7 @@ final class ContractCommands {
             String name = args.size() > 1 ? args.get(1) : "";
             ContractSchema.Operation operation = operationNamed(name, decoder.schema(), kind.apply(decoder.schema()));
             Map<String, String> given = fieldsByPath(args.subList(2, args.size()));
-            if (operation.type().fields().stream().anyMatch(field -> isMemo(decoder.schema(), "." + field.name()))) {
-                given.putIfAbsent(MEMO, "");
-            }
+            defaultsOf(decoder.schema(), operation.type()).forEach(given::putIfAbsent);
             try {
                 values.toUnits(decoder.schema().contract(), operation.type(), given);
                 RecordValue value = (RecordValue) takeAll("", operation.type(), given, values);
@@ -255,8 +255,15 @@ final class ContractCommands {
         }
     }
 
-    private static boolean isMemo(ContractSchema schema, String path) {
-        return schema.contract().equals(TokenContract.ID) && path.equals(MEMO);
+    /** Returns the values of the fields that may be omitted, by path. */
+    private static Map<String, String> defaultsOf(ContractSchema schema, RecordType operation) {
+        Map<String, String> defaults = new HashMap<>();
+        CallDefaults.of(schema.contract(), operation).forEach((field, value) -> defaults.put("." + field, value));
+        if (schema.contract().equals(TokenContract.ID)
+                && operation.fields().stream().anyMatch(field -> MEMO.equals("." + field.name()))) {
+            defaults.put(MEMO, "");
+        }
+        return defaults;
     }
 
     private static String usage(ContractSchema schema, ContractSchema.Operation operation) {
@@ -271,14 +278,16 @@ final class ContractCommands {
                     fieldName(path), schema.personalRecord(record.name()).get());
         } else if (type instanceof RecordType record) {
             return record.fields().stream()
-                    .map(field -> usage(
-                            schema, path + "." + field.name(), field.type(), ValueParser.namesAsset(record, field)))
+                    .map(field -> {
+                        String at = path + "." + field.name();
+                        String usage = usage(schema, at, field.type(), ValueParser.namesAsset(record, field));
+                        return defaultsOf(schema, record).containsKey(at) ? " [" + usage.strip() + "]" : usage;
+                    })
                     .collect(Collectors.joining());
         } else if (type instanceof FieldType.Maybe maybe) {
             return " [" + usage(schema, path, maybe.of(), namesAsset).strip() + "]";
         }
-        String argument = fieldName(path) + "=" + argumentPlaceholder(type, namesAsset);
-        return " " + (isMemo(schema, path) ? "[" + argument + "]" : argument);
+        return " " + fieldName(path) + "=" + argumentPlaceholder(type, namesAsset);
     }
 
     private static String argumentPlaceholder(FieldType type, boolean namesAsset) {

@@ -97,6 +97,12 @@ class AttachmentCommandsTest {
 
             assertThat(run(claim + "amount=5", Exit.REJECTED))
                     .contains("town has no retention class benefits.", "role controller", "attachments SetClass");
+            String setClass = "propose --dry-run call attachments SetClass dataClass.organisation=town"
+                    + " dataClass.name=benefits days=1 nodes=[\""
+                    + ledger.nodeId().key() + "\"]";
+            assertThat(run(setClass, Exit.OK)).contains("cancelled for 72 hours");
+            assertThat(run(setClass + " cancellationHours=0", Exit.OK)).contains("cancelled for 0 hours");
+            assertThat(run("call attachments SetClass", Exit.USAGE)).contains("[cancellationHours=");
             cluster.decide(new SetClass(
                     new DataClass("town", "benefits"),
                     1,

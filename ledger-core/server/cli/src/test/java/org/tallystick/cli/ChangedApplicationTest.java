@@ -68,7 +68,8 @@ class ChangedApplicationTest {
     @Test
     void changedCodeUnderTheActiveVersionPreventsTheStartAndEachRemedyWorks() throws IOException {
         install(1, 100);
-        open(settings(Map.of(Setting.APPLICATION, "store", Setting.DEVELOPMENT, "true"))).close();
+        open(settings(Map.of(Setting.APPLICATION, "store", Setting.DEVELOPMENT, "true")))
+                .close();
 
         install(1, 200);
         assertThatThrownBy(() -> open(settings(Map.of(Setting.APPLICATION, "store"))))
@@ -98,7 +99,8 @@ class ChangedApplicationTest {
     /** Builds the application, puts it on the class path, and returns its jar. */
     private Path install(int version, int price) throws IOException {
         Path classes = Files.createTempDirectory(directory, "classes");
-        String source = CONTRACT.replace("VERSION", Integer.toString(version)).replace("PRICE", Integer.toString(price));
+        String source =
+                CONTRACT.replace("VERSION", Integer.toString(version)).replace("PRICE", Integer.toString(price));
         Path contract = Files.writeString(classes.resolve("Shop.java"), source);
         Path application = Files.writeString(classes.resolve("Store.java"), APPLICATION);
         Path services = Files.createDirectories(classes.resolve("META-INF/services"));

@@ -7,6 +7,7 @@ import static org.tallystick.fixtures.Town.MUNICIPALITY;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.fixtures.Grants;
@@ -42,6 +44,26 @@ class GatewayDepositTest extends GatewayFixture {
                         0,
                         List.of(ledger.nodeId().key())));
         signIn(FAMILY);
+    }
+
+    @Test
+    void aRetentionClassWithoutACancellationPeriodGets72Hours() {
+        Map<String, Object> fields = new HashMap<>(Map.of(
+                "dataClass", Map.of("organisation", "Town hall", "name", "notes"), "days", 30, "nodes", List.of()));
+
+        assertThat(draftOfClass(fields)).contains(encodedClass(72));
+        fields.put("cancellationHours", 0);
+        assertThat(draftOfClass(fields)).contains(encodedClass(0));
+    }
+
+    private String draftOfClass(Map<String, Object> fields) {
+        Object draft = Map.of("sender", Town.id(FAMILY).toString(), "call", fields);
+        return post("/v1/contracts/attachments/calls/SetClass", draft).body();
+    }
+
+    private String encodedClass(int hours) {
+        SetClass call = new SetClass(new DataClass("Town hall", "notes"), 30, hours, List.of());
+        return EncodedCall.of(ledger.state().codec(SetClass.class), call).call().toHex();
     }
 
     private static String part(String name, String content) {

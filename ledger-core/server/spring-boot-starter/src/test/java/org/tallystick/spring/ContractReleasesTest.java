@@ -142,8 +142,10 @@ class ContractReleasesTest {
 
         new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(LedgerAutoConfiguration.class))
-                .withPropertyValues("tallystick.directory=" + directory.resolve("ledger"), "tallystick.listen=127.0.0.1:0")
-                .run(context -> assertThat(versionOf("answer", context.getBean(Ledger.class))).isEqualTo(1));
+                .withPropertyValues(
+                        "tallystick.directory=" + directory.resolve("ledger"), "tallystick.listen=127.0.0.1:0")
+                .run(context -> assertThat(versionOf("answer", context.getBean(Ledger.class)))
+                        .isEqualTo(1));
         developmentHostWith(edited.replace("\", 1)", "\", 2)"))
                 .withPropertyValues("tallystick.development=false", "tallystick.propose-releases=true")
                 .run(context -> await().atMost(Duration.ofMinutes(1))

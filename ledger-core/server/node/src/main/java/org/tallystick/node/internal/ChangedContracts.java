@@ -75,8 +75,9 @@ public final class ChangedContracts {
                     .ifPresent(lines::add);
         }
         if (!lines.isEmpty()) {
-            lines.add("If neither the source nor the contract's settings have changed, another compiler or other compiler"
-                    + " options may be the cause; release that build in the same way.");
+            lines.add(
+                    "If neither the source nor the contract's settings have changed, another compiler or other compiler"
+                            + " options may be the cause; release that build in the same way.");
             lines.add("To open the ledger without the class, and keep running the released code, " + remedies.omit());
             throw new LedgerException(String.join("\n", lines));
         }

@@ -27,6 +27,7 @@ import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
 import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.internal.codec.JsonNode;
+import org.tallystick.internal.query.CallDefaults;
 import org.tallystick.internal.schema.JsonValueReader;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -35,7 +36,6 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.Transaction;
 import org.tallystick.schema.RecordType;
-import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.decoder.SchemaDecoder;
 
 /** Routes that help a client build a transaction. The gateway has no keys and never signs. */
@@ -126,7 +126,8 @@ public final class DraftRoutes {
     }
 
     private static Bytes encode(SchemaDecoder decoder, RecordType type, JsonNode fields) throws MalformedException {
-        return decoder.encode((RecordValue) JsonValueReader.read(type, fields));
+        return decoder.encode(JsonValueReader.readWithDefaults(
+                type, fields, CallDefaults.of(decoder.schema().contract(), type)));
     }
 
     private Prepared prepared(AuthorizedRequest request, Map<String, JsonNode> draft, ContractId contract, Bytes call)

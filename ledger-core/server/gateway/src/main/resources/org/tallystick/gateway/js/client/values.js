@@ -661,7 +661,23 @@ function anyCallOf(schema) {
  * @throws {LedgerError} MALFORMED
  */
 export function encodeCall(schema, name, fields) {
-  return encode(schema, anyCallOf(schema), { ...snapshot(fields, name), _type: name }, name);
+  const call = { ...snapshot(fields, name), _type: name };
+  for (const [field, value] of Object.entries(defaultsOf(schema, name))) {
+    if (call[field] === undefined) {
+      call[field] = value;
+    }
+  }
+  return encode(schema, anyCallOf(schema), call, name);
+}
+
+/**
+ * The values of a built-in call's omitted fields. A stored schema has no defaults.
+ * @param {Schema} schema
+ * @param {string} name
+ * @returns {Record<string, number>}
+ */
+export function defaultsOf({ contract }, name) {
+  return contract === 'attachments' && name === 'SetClass' ? { cancellationHours: 72 } : {};
 }
 
 /**

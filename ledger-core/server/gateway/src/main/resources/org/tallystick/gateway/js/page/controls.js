@@ -2,7 +2,7 @@
 import { personalRecordOf } from '../client/attachments.js';
 import { toHex, utf8 } from '../client/bytes.js';
 import { DURATION } from '../client/scalars.js';
-import { keyTypeOf } from '../client/values.js';
+import { defaultsOf, keyTypeOf } from '../client/values.js';
 import { accountsNamed } from './account-names.js';
 import { disclosure, el, fill, note } from './elements.js';
 import { DECIMAL_SIGN, TIME_UNITS, UNLIMITED, unitOf } from './formats.js';
@@ -89,8 +89,9 @@ function isLimit({ type, name = '' }) {
  * A number input that accepts a decimal point or comma. The value is in minor units, such as cents.
  * @param {ValueType} type
  * @param {string} name
+ * @param {string} [value] the initial text
  */
-function numberField(type, name) {
+function numberField(type, name, value) {
   const { name: unit, digits } = unitOf(type);
   const isAmount = type.type === 'amount';
   const signPattern = isAmount ? '' : '-?';
@@ -99,6 +100,7 @@ function numberField(type, name) {
   const words = type.type === 'int' ? [] : [noLimit, 'unlimited'];
   const attributes = {
     required: true,
+    value,
     pattern: [`${signPattern}\\d+${fractionPattern}`, ...words].join('|'),
     inputmode: isAmount && !isLimit(type) && 'decimal',
   };
@@ -388,7 +390,12 @@ function measuredControl(schema, field, name, leaders) {
  */
 function recordControl(schema, record, fields, name) {
   const nameOf = (/** @type {Field} */ field) => title(schema, `${record}.${field.name}`);
-  const controls = fields.map((field) => control(schema, field, nameOf(field)));
+  const defaults = new Map(Object.entries(defaultsOf(schema, record)));
+  const controls = fields.map((field) =>
+    defaults.has(field.name)
+      ? numberField(field, nameOf(field), String(defaults.get(field.name)))
+      : control(schema, field, nameOf(field)),
+  );
   for (const [index, field] of fields.entries()) {
     const leaders = new Map();
     for (const [place, { name: other }] of fields.entries()) {
