@@ -258,6 +258,7 @@ test('a schema cannot make a few bytes decode to many values', () => {
 test('a retention class without a cancellation period gets 72 hours', () => {
   const schema = builtInSchema('attachments-1.json');
   const fields = { dataClass: { organisation: 'town', name: 'benefits' }, days: 30, nodes: [] };
+  /** @param {object} call */
   const hoursOf = (call) => decodeCall(schema, encodeCall(schema, 'SetClass', call)).value.cancellationHours;
 
   assert.equal(hoursOf(fields), 72);

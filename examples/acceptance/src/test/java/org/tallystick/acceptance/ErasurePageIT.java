@@ -65,7 +65,7 @@ class ErasurePageIT extends InBrowser {
                 .doesNotContain("Saartje");
     }
 
-    private void showsTheDefaultCancellationPeriod(Page page) {
+    private void showsTheDefaultCancellationPeriod(Page page) throws IOException {
         page.evaluate("location.hash = '#/contracts/attachments'");
         Locator form = page.locator("details:has(label:has-text('cancellation period in hours') input)")
                 .last();
