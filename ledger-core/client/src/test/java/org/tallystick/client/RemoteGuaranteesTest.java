@@ -52,6 +52,7 @@ import org.tallystick.fixtures.Town;
 import org.tallystick.internal.remote.WireCodec;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.Parameters;
@@ -471,6 +472,7 @@ class RemoteGuaranteesTest extends RemoteFixture {
         LocalCluster cluster = keep(LocalCluster.in(directory.resolve("cluster"))
                 .validators(4)
                 .contract(new Grants())
+                .genesis(Genesis.Builder::openNetwork) // the node that is cut off would miss an admission
                 .create());
         Ledger cutOff =
                 cluster.start(3, builder -> builder.transport(new NoTransport()).service(first.publicScope("")));
