@@ -17,6 +17,8 @@ import org.tallystick.contract.store.StoreRecords.OwnerNotAccepted;
 import org.tallystick.contract.store.StoreRecords.TooManyWriters;
 import org.tallystick.contract.store.StoreRecords.TransferNotAccepted;
 import org.tallystick.internal.contract.ActionTracker;
+import org.tallystick.internal.contract.ProtocolRule;
+import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 
@@ -50,8 +52,11 @@ final class WriteAccessRules {
         return access;
     }
 
-    private boolean hasAccepted(StateReader state, AccountId account, String name, WriteAccess access) {
-        return acceptances.isEmpty() || acceptances.get().hasAccepted(state, account, name, access);
+    /** Contract code from before this rule cannot accept an owner, and must behave as it did. */
+    private boolean hasAccepted(CallContext context, AccountId account, String name, WriteAccess access) {
+        return acceptances.isEmpty()
+                || acceptances.get().hasAccepted(context, account, name, access)
+                || ((SystemContext) context).isCallerOlderThan(ProtocolRule.ACCEPTED_OWNERS);
     }
 
     void acceptOwner(CallContext context, String name, AccountId owner) throws ContractRevert {

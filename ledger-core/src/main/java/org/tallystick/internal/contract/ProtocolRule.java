@@ -4,8 +4,8 @@ import org.tallystick.model.Parameters;
 
 /**
  * The rules in which the protocol versions differ. Stored blocks must replay, so a rule never applies below its version, and
- * the code that it replaces stays. A rule that needs new calls or tables is a {@linkplain ReleaseRules#versionIn version} of a
- * built-in contract instead.
+ * the code that it replaces stays. New calls or tables also need a new {@linkplain ReleaseRules#versionIn version} of their
+ * built-in contract.
  */
 public enum ProtocolRule {
     /** Each signature of a transaction after the first costs resource units. */
@@ -25,6 +25,9 @@ public enum ProtocolRule {
 
     /** Gatekeepers are the default admins of the {@link LocalReaderRole}, which their organisation's gateways accept. */
     LOCAL_READERS(3),
+
+    /** A write to another organisation's log or store needs the writer's acceptance of its owner. */
+    ACCEPTED_OWNERS(3),
 
     /** Replacing an allowance needs the expected one. */
     EXPECTED_ALLOWANCES(3),
