@@ -131,7 +131,7 @@ class GovernedLedgerIT {
 
     @Test
     void governorsSeeWhatAProposalDoesAndWhatHasChangedSince() throws Exception {
-        createNetwork(2, 0, genesis -> {});
+        createNetwork(2, 0, genesis -> genesis.protocol(1));
         Ledger ledger = cluster.start(0);
         cluster.start(1);
         AccountClient governor = ledger.account(cluster.governorKey(1));
@@ -307,7 +307,7 @@ class GovernedLedgerIT {
 
     @Test
     void aContractIsAddedAndTheProtocolRaisedUpToWhatTheNodesKnow() throws Exception {
-        createNetwork(1, 1, genesis -> {});
+        createNetwork(1, 1, genesis -> genesis.protocol(1));
         Ledger ledger = daysLater(0);
         cluster.decide(Release.builtIn(BridgeContract.ID));
         await().atMost(TIMEOUT)
@@ -365,6 +365,10 @@ class GovernedLedgerIT {
         } else {
             await().atMost(TIMEOUT).until(() -> nonMember.health().toString().contains("does not admit"));
             assertThat(nonMember.head().height()).isZero();
+        }
+        if (!writes) { // otherwise node 0 would admit the new key
+            cluster.decide(new AccessContract.Revoke(
+                    new AccessContract.Holder(MembersContract.GATEKEEPER, governor.id(), cluster.name(0))));
         }
         assertThat(rejection(newAccount(0)))
                 .isEqualTo(writes ? Optional.empty() : Optional.of(Rejection.Reason.NOT_ADMITTED));
@@ -448,7 +452,7 @@ class GovernedLedgerIT {
 
     @Test
     void twoOrganisationsStopAContractAndRefundsContinue() throws Exception {
-        createNetwork(1, 1, genesis -> genesis.contract(ContractRefs.of(new Entitlement())));
+        createNetwork(1, 1, genesis -> genesis.openNetwork().contract(ContractRefs.of(new Entitlement())));
         Ledger ledger = daysLater(0);
         AccountClient shop = newAccount(1);
         AccountClient ofDelft = newAccount(0);

@@ -29,6 +29,7 @@ import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.AccountId;
@@ -80,6 +81,11 @@ class MembershipIT {
             Hash asset = TokenContract.assetId(payer.id(), "EUR");
             IntStream.range(0, 8).forEach(i -> load(payer, asset));
 
+            cluster.decideThrough(
+                    via,
+                    new MembersContract.AdmitOrganisation(cluster.name(4)),
+                    new MembersContract.AdmitNode(
+                            cluster.name(4), cluster.validator(4).node()));
             Change add = new Change.AddValidator(cluster.validator(4));
             assertThat(via.governance()
                             .preview(via.governance().proposal(add), Locale.ENGLISH)
@@ -169,6 +175,7 @@ class MembershipIT {
     void accountClientsKeepToLimitsThatGovernorsHaveLowered() throws Exception {
         Parameters usual = Parameters.DEFAULT;
         Parameters lower = usual.toBuilder()
+                .protocol(Parameters.MAX_PROTOCOL)
                 .maxTransactionLifetime(Duration.ofSeconds(30))
                 .maxResourceLimit(usual.maxResourceLimit() / 2)
                 .maxLanes(2)
