@@ -285,11 +285,12 @@ public final class ReaderAuthorizer implements RequestAuthorizer {
 
     private HttpProblem missingRole(AccountId account, AccessScope scope) {
         String detail = "account " + account + " needs the role reader in the scope \"" + scope.path() + "\"";
-        if (permissions.hasLocalReaders()) {
+        if (local.accounts().contains(account)) {
+            detail = "account " + account + " was removed from this ledger; ask a gatekeeper to admit it again"
+                    + (permissions.hasLocalReaders() ? ", with tallystick admit " + account : "");
+        } else if (permissions.hasLocalReaders()) {
             detail += "; ask this node's operator to run: tallystick admit " + account
                     + (scope.equals(AccessScope.CLIENT) ? " (add --read for read access)" : " --read");
-        } else if (local.accounts().contains(account)) {
-            detail = "account " + account + " was removed from this ledger; ask a gatekeeper to admit it again";
         }
         return new HttpProblem(ProblemType.MISSING_ROLE, detail);
     }
