@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.Tallystick;
-import org.tallystick.gateway.AccessToken;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.Signer;
+import org.tallystick.gateway.AccessToken;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
 
@@ -81,9 +81,7 @@ final class JsonClient {
     Response transact(Signer sender, String contract, String name, Map<String, ?> draft) {
         Map<String, Object> withSender = new HashMap<>(draft);
         withSender.put("sender", MemberNode.idOf(sender).toString());
-        Response encoded = post(
-                "contracts/" + contract + "/calls/" + name,
-                withSender);
+        Response encoded = post("contracts/" + contract + "/calls/" + name, withSender);
         if (encoded.status() != 200) {
             return encoded;
         }

@@ -35,8 +35,8 @@ class RaiseProtocolIT {
         try (MemberNode node = openWithProtocol1();
                 RemoteLedger remote = node.remote(writer)) {
             KeyValueStore prices = remote.keyValueStore("prices").as(remote.account(writer));
-            EventSubscription subscription =
-                    prices.subscribe("", ChainCursor.START, change -> streamed.add(change.event().key()));
+            EventSubscription subscription = prices.subscribe(
+                    "", ChainCursor.START, change -> streamed.add(change.event().key()));
             JsonClient http = node.http(writer);
             node.cli("kv open prices");
             prices.put("before", "1").join();
@@ -50,18 +50,24 @@ class RaiseProtocolIT {
             prices.put("after", "2").join();
             node.cli("kv open rates");
             KeyValueStore rates = remote.keyValueStore("rates").as(remote.account(writer));
-            assertThatThrownBy(rates.put("vat", "21")::join).hasMessageContainingAll("OwnerNotAccepted", node.account().toString());
+            assertThatThrownBy(rates.put("vat", "21")::join)
+                    .hasMessageContainingAll("OwnerNotAccepted", node.account().toString());
             rates.acceptOwner(node.account()).join();
             rates.put("vat", "21").join();
 
-            assertThat(rates.ownedBy(node.account()).prove("vat").join().verify(remote.lightClient())).isPresent();
+            assertThat(rates.ownedBy(node.account()).prove("vat").join().verify(remote.lightClient()))
+                    .isPresent();
             await().atMost(PATIENCE).untilAsserted(() -> assertThat(streamed).containsExactly("before", "after"));
             subscription.close();
             awaitRows(http, "entries", "before", "after", "vat");
             awaitRows(http, "KeyChanged", "before", "after", "vat");
             awaitRows(http, "acceptedOwners", "rates", idOf(writer).toString());
             node.cli("log open orders");
-            http.call("log", "AcceptOwner", Map.of("log", "orders", "owner", node.account().toString())).succeeded();
+            http.call(
+                            "log",
+                            "AcceptOwner",
+                            Map.of("log", "orders", "owner", node.account().toString()))
+                    .succeeded();
             node.cli("status --wait");
         }
     }
@@ -77,6 +83,8 @@ class RaiseProtocolIT {
     /** The gateway reads these rows from the SQL tables. */
     private static void awaitRows(JsonClient http, String table, String... values) {
         await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(http.get("contracts/kv/rows/" + table).ok().toString()).contains(values));
+                .untilAsserted(() -> assertThat(
+                                http.get("contracts/kv/rows/" + table).ok().toString())
+                        .contains(values));
     }
 }

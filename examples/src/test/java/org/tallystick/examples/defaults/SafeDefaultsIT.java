@@ -47,6 +47,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
 
 /**
  * With the default settings, no member decides, writes or takes alone. A node has no option but its addresses and its listed readers,
@@ -69,7 +70,12 @@ class SafeDefaultsIT {
         List<Path> cards = cardsOfOthers();
         try (MemberNode assen = MemberNode.open(home("assen"))) {
             String preview = assen.cli(
-                    "propose add-governor", cards.get(0), "+ add-governor", cards.get(1), "+ add-governor", cards.get(2));
+                    "propose add-governor",
+                    cards.get(0),
+                    "+ add-governor",
+                    cards.get(1),
+                    "+ add-governor",
+                    cards.get(2));
 
             assertThat(preview).contains("1 of 1 -> 3 of 4");
             assertOneVoteRemovesNoGovernor(assen);
@@ -101,7 +107,8 @@ class SafeDefaultsIT {
             assen.awaitEpoch(1);
         }
         try (MemberNode assen = MemberNode.open(home("assen"))) {
-            assertThat(assen.ledger().health().has(Health.Cause.MINORITY_THRESHOLD)).isTrue();
+            assertThat(assen.ledger().health().has(Health.Cause.MINORITY_THRESHOLD))
+                    .isTrue();
             String status = MemberNode.run(NEEDS_ATTENTION, assen.directory(), "status");
             assertThat(status).contains("a decision needs 1 of 4");
 
@@ -119,12 +126,16 @@ class SafeDefaultsIT {
         try (MemberNode assen = openWithReader(reader);
                 RemoteLedger remote = assen.remote(reader)) {
             JsonClient http = assen.http(reader);
-            for (PrivateKey sender : Stream.concat(Stream.of(reader), Stream.generate(MemberNode::newKey).limit(50)).toList()) {
+            for (PrivateKey sender : Stream.concat(
+                            Stream.of(reader),
+                            Stream.generate(MemberNode::newKey).limit(50))
+                    .toList()) {
                 assertThatThrownBy(remote.log("junk").as(remote.account(sender)).append("x")::join)
                         .hasMessageContainingAll("NOT_ADMITTED", "tallystick admit " + idOf(sender));
             }
             for (PrivateKey sender : List.of(reader, newKey())) {
-                assertThat(http.transact(sender, "log", "Append", Map.of("call", entry)).reason())
+                assertThat(http.transact(sender, "log", "Append", Map.of("call", entry))
+                                .reason())
                         .isEqualTo("NOT_ADMITTED");
             }
             assertThat(assen.ledger().head().height()).isZero();
@@ -132,7 +143,8 @@ class SafeDefaultsIT {
             assen.cli("admit", idOf(reader));
 
             http.call("log", "Append", entry).succeeded();
-            assertThat(remote.log("junk").as(remote.account(reader)).append("x").join()).isOne();
+            assertThat(remote.log("junk").as(remote.account(reader)).append("x").join())
+                    .isOne();
         }
     }
 
@@ -143,7 +155,9 @@ class SafeDefaultsIT {
 
             assertThat(ledger.log("audit").append("first").join()).isZero();
             assertThat(ledger.log("orders").as(clerk).append("3 lamps").join()).isZero();
-            assertThat(ledger.query(new MembersContract.OrganisationOf(clerk.id())).join()).isPresent();
+            assertThat(ledger.query(new MembersContract.OrganisationOf(clerk.id()))
+                            .join())
+                    .isPresent();
         }
     }
 
@@ -153,7 +167,9 @@ class SafeDefaultsIT {
         Path card = MemberNode.init(home("breda"));
         try (MemberNode assen = MemberNode.open(home("assen"), node -> node.listen(address))) {
             CompletableFuture<Void> added = assen.ledger().addValidators(card);
-            Tallystick joined = MemberNode.builder(home("breda")).peers(address).join(assen.ledger().genesisFile());
+            Tallystick joined = MemberNode.builder(home("breda"))
+                    .peers(address)
+                    .join(assen.ledger().genesisFile());
             try (MemberNode breda = new MemberNode(home("breda"), joined)) {
                 added.join();
                 assen.cli("propose replace-governor assen", card);
@@ -163,7 +179,9 @@ class SafeDefaultsIT {
                 breda.awaitEpoch(3);
                 breda.cli("propose call members RemoveOrganisation name=assen");
 
-                assertThat(joined.query(new MembersContract.OrganisationOf(assen.account())).join()).isEmpty();
+                assertThat(joined.query(new MembersContract.OrganisationOf(assen.account()))
+                                .join())
+                        .isEmpty();
                 assertThat(breda.http(joined.accountKey())
                                 .transact(assen.ledger().accountKey(), "log", "Append", Map.of("call", entry("mine")))
                                 .reason())
@@ -190,8 +208,12 @@ class SafeDefaultsIT {
 
             assertThatThrownBy(remote.log("orders").get(1)::join).hasMessageContaining("removed");
             assertThat(http.query("log", "Get", second).status()).isEqualTo(403);
-            assertThat(http.get("blocks/" + assen.ledger().head().height()).status()).isEqualTo(403);
-            assertThat(assen.http(reader).get("streams/events?contract=log&from=1").status()).isEqualTo(403);
+            assertThat(http.get("blocks/" + assen.ledger().head().height()).status())
+                    .isEqualTo(403);
+            assertThat(assen.http(reader)
+                            .get("streams/events?contract=log&from=1")
+                            .status())
+                    .isEqualTo(403);
         }
     }
 
@@ -203,8 +225,10 @@ class SafeDefaultsIT {
             admitOrganisation(assen, "breda", squatter);
             PrivateKey script = assen.admitNewKey();
             JsonClient http = assen.http(script);
-            KeyValueStore theirs = assen.ledger().keyValueStore("prices").as(assen.ledger().account(squatter));
-            KeyValueStore mine = assen.ledger().keyValueStore("prices").as(assen.ledger().account(newKey()));
+            KeyValueStore theirs =
+                    assen.ledger().keyValueStore("prices").as(assen.ledger().account(squatter));
+            KeyValueStore mine =
+                    assen.ledger().keyValueStore("prices").as(assen.ledger().account(newKey()));
             Map<String, Object> put = Map.of("store", "prices", "key", "desk", "content", text("120"));
             theirs.setOpen(true).join();
             theirs.allow(assen.account()).join();
@@ -213,12 +237,15 @@ class SafeDefaultsIT {
             assertThatThrownBy(mine.put("lamp", "120")::join).hasMessageContainingAll(owner, "breda");
             assertThat(assen.cliRejected("kv put prices chair 120")).contains("breda", "accept-owner");
             assertThat(http.call("kv", "Put", put).reverted()).contains("OwnerNotAccepted", owner);
-            assertThat(mine.prove("lamp").join().verify(assen.ledger().lightClient())).isEmpty();
-            assertThat(assen.cliRejected("kv accept-owner prices", assen.account())).contains("NotOwnedBy");
+            assertThat(mine.prove("lamp").join().verify(assen.ledger().lightClient()))
+                    .isEmpty();
+            assertThat(assen.cliRejected("kv accept-owner prices", assen.account()))
+                    .contains("NotOwnedBy");
 
             mine.acceptOwner(idOf(squatter)).join();
             assen.cli("kv accept-owner prices", owner);
-            http.call("kv", "AcceptOwner", Map.of("store", "prices", "owner", owner)).succeeded();
+            http.call("kv", "AcceptOwner", Map.of("store", "prices", "owner", owner))
+                    .succeeded();
 
             mine.put("lamp", "120").join();
             assen.cli("kv put prices chair 120");
@@ -235,16 +262,24 @@ class SafeDefaultsIT {
         try (MemberNode assen = MemberNode.open(home("assen"));
                 RemoteLedger remote = assen.remote(assen.admitNewKey())) {
             admitOrganisation(assen, "breda", squatter);
-            assen.ledger().keyValueStore("prices").as(assen.ledger().account(squatter)).put("lamp", "1").join();
+            assen.ledger()
+                    .keyValueStore("prices")
+                    .as(assen.ledger().account(squatter))
+                    .put("lamp", "1")
+                    .join();
 
             KeyValueStore prices = remote.keyValueStore("prices");
-            assertThatThrownBy(prices.ownedBy(assen.account()).get("lamp")::join).hasMessageContaining(owner.toString());
-            assertThat(prices.ownedBy(owner).get("lamp").join()).map(KeyValue::owner).contains(owner);
+            assertThatThrownBy(prices.ownedBy(assen.account()).get("lamp")::join)
+                    .hasMessageContaining(owner.toString());
+            assertThat(prices.ownedBy(owner).get("lamp").join())
+                    .map(KeyValue::owner)
+                    .contains(owner);
             for (String read : List.of("kv get prices lamp", "kv watch prices --from 1 --count 1")) {
                 assertThat(assen.cliRejected(read, "--owner assen")).contains("prices belongs to", "not to assen");
             }
             assertThat(assen.cli("kv get prices lamp --owner", owner)).isEqualTo("1");
-            assertThat(assen.cli("kv watch prices --from 1 --count 1 --owner", owner)).contains("lamp");
+            assertThat(assen.cli("kv watch prices --from 1 --count 1 --owner", owner))
+                    .contains("lamp");
         }
     }
 
@@ -254,26 +289,41 @@ class SafeDefaultsIT {
             AccountClient owner = assen.ledger().account();
             AccountClient shop = assen.ledger().account(newKey());
             Hash euro = issueEuros(assen);
-            owner.call(new TokenContract.Approve(euro, shop.id(), Amount.of(100), FAR_FUTURE)).join();
-            shop.call(new TokenContract.TransferFrom(euro, owner.id(), shop.id(), Amount.of(100))).join();
+            owner.call(new TokenContract.Approve(euro, shop.id(), Amount.of(100), FAR_FUTURE))
+                    .join();
+            shop.call(new TokenContract.TransferFrom(euro, owner.id(), shop.id(), Amount.of(100)))
+                    .join();
             String approve = "call token Approve asset=EUR expiresAt=" + FAR_FUTURE + " spender=" + shop.id();
             Map<String, String> lower = Map.of(
-                    "asset", euro.toHex(), "spender", shop.id().toString(), "amount", "50", "expiresAt", FAR_FUTURE.toString());
+                    "asset",
+                    euro.toHex(),
+                    "spender",
+                    shop.id().toString(),
+                    "amount",
+                    "50",
+                    "expiresAt",
+                    FAR_FUTURE.toString());
 
             assertThatThrownBy(owner.call(new TokenContract.Approve(euro, shop.id(), Amount.of(50), FAR_FUTURE))::join)
                     .hasMessageContaining("expected");
             assertThat(assen.cliRejected(approve, "amount=50")).contains("ExpectedAllowanceMissing");
             assertThat(assen.cliRejected(approve, "amount=50 expected=100")).contains("AllowanceChanged");
-            assertThat(assen.http(assen.ledger().accountKey()).call("token", "Approve", lower).reverted())
+            assertThat(assen.http(assen.ledger().accountKey())
+                            .call("token", "Approve", lower)
+                            .reverted())
                     .contains("ExpectedAllowanceMissing");
 
-            assertThatThrownBy(shop.call(new TokenContract.TransferFrom(euro, owner.id(), shop.id(), Amount.of(50)))::join)
+            assertThatThrownBy(
+                            shop.call(new TokenContract.TransferFrom(euro, owner.id(), shop.id(), Amount.of(50)))::join)
                     .hasMessageContaining("InsufficientAllowance");
             assertThat(balance(assen, euro, shop.id())).isEqualTo(Amount.of(100));
 
             assen.cli(approve, "amount=50 expected=0");
             assen.cli(approve, "amount=0");
-            assertThat(assen.ledger().query(new TokenContract.AllowanceOf(euro, owner.id(), shop.id())).join()).isEmpty();
+            assertThat(assen.ledger()
+                            .query(new TokenContract.AllowanceOf(euro, owner.id(), shop.id()))
+                            .join())
+                    .isEmpty();
         }
     }
 
@@ -287,10 +337,12 @@ class SafeDefaultsIT {
             String mistyped = (shop.startsWith("0") ? "1" : "0") + shop.substring(1);
             String transfer = "call token Transfer asset=EUR amount=5 to=";
 
-            assertThatThrownBy(assen.ledger().account().call(new TokenContract.Transfer(euro, token, Amount.of(5)))::join)
+            assertThatThrownBy(
+                            assen.ledger().account().call(new TokenContract.Transfer(euro, token, Amount.of(5)))::join)
                     .hasMessageContaining("cannot spend");
             assertThat(assen.cliRejected(transfer + token)).contains("cannot spend");
-            Map<String, String> stranded = Map.of("asset", euro.toHex(), "to", token.toString(), "amount", "5", "memo", "");
+            Map<String, String> stranded =
+                    Map.of("asset", euro.toHex(), "to", token.toString(), "amount", "5", "memo", "");
             assertThat(http.call("token", "Transfer", stranded).reverted()).contains("CannotReceive");
             assertThat(assen.cliRejected(transfer + mistyped)).contains("never seen", "--new-account");
             assertThat(balance(assen, euro, assen.account())).isEqualTo(Amount.of(1_000));
@@ -313,10 +365,18 @@ class SafeDefaultsIT {
 
             for (int day : new int[] {6, 8, 400}) {
                 elapsed.set(Duration.ofDays(day));
-                assen.ledger().log("days").withIdempotencyKey("day-" + day).append("a block of this day").join();
-                assertThat(assen.ledger().head().timestamp()).isAfter(Instant.now().plus(Duration.ofDays(day - 1)));
+                assen.ledger()
+                        .log("days")
+                        .withIdempotencyKey("day-" + day)
+                        .append("a block of this day")
+                        .join();
+                assertThat(assen.ledger().head().timestamp())
+                        .isAfter(Instant.now().plus(Duration.ofDays(day - 1)));
 
-                assertThat(orders.withIdempotencyKey("order-4711").append("lamps").join()).isZero();
+                assertThat(orders.withIdempotencyKey("order-4711")
+                                .append("lamps")
+                                .join())
+                        .isZero();
                 assen.cli("log append orders lamps --idempotency-key order-4711");
                 assen.http(assen.ledger().accountKey())
                         .transact(assen.ledger().accountKey(), "log", "Append", draft)
@@ -346,10 +406,14 @@ class SafeDefaultsIT {
         try (ShopBuilds shop = new ShopBuilds(directory)) {
             Contract<?> changed = shop.build(1, 200);
             Contract<?> next = shop.build(2, 200);
-            MemberNode.builder(home("assen")).contracts(shop.build(1, 100)).open().close();
+            MemberNode.builder(home("assen"))
+                    .contracts(shop.build(1, 100))
+                    .open()
+                    .close();
 
             assertThatThrownBy(() -> Tallystick.open(home("assen"), changed).close())
-                    .hasMessageContainingAll("set its version to 2", "ledger.release", "another compiler", "leave it out");
+                    .hasMessageContainingAll(
+                            "set its version to 2", "ledger.release", "another compiler", "leave it out");
 
             try (MemberNode withoutTheClass = MemberNode.open(home("assen"))) {
                 assertThat(withoutTheClass.cli("query shop Price")).isEqualTo("100");
@@ -369,7 +433,11 @@ class SafeDefaultsIT {
             try (Tallystick shared = Tallystick.open(home("shared"), released)) {
                 shared.addGovernors(MemberNode.init(home("breda"))).join();
             }
-            Tallystick.builder(home("earlier")).contracts(released).genesis(genesis -> genesis.protocol(1)).open().close();
+            Tallystick.builder(home("earlier"))
+                    .contracts(released)
+                    .genesis(genesis -> genesis.protocol(1))
+                    .open()
+                    .close();
 
             for (String name : List.of("shared", "earlier")) {
                 try (MemberNode node = MemberNode.open(home(name), builder -> builder.contracts(changed))) {
@@ -380,28 +448,52 @@ class SafeDefaultsIT {
     }
 
     @Test
-    void case9AnErasureWaits72HoursUnlessTheControllerChoosesOtherwise() {
-        try (MemberNode assen = MemberNode.open(home("assen"), node -> node.contracts(new SchoolCosts()))) {
-            assen.cli("propose call access Grant holder.role=controller holder.scope=assen terms.upTo=0 holder.account=assen");
-            String custodian = assen.ledger().nodeId().key().toString();
-            String setClass = "call attachments SetClass dataClass.organisation=assen dataClass.name=benefits days=2555"
-                    + " nodes=[\"" + custodian + "\"]";
-            DataClass benefits = new DataClass("assen", "benefits");
+    void case9AnErasureWaits72HoursForAClassFromJava() {
+        try (MemberNode assen = openWithController()) {
+            List<PublicKey> nodes = List.of(assen.ledger().nodeId().key());
+            assen.ledger()
+                    .account()
+                    .call(new SetClass(new DataClass("assen", "benefits"), 2555, nodes))
+                    .join();
 
-            assen.ledger().account().call(new SetClass(benefits, 2555, List.of(assen.ledger().nodeId().key()))).join();
-            assertThat(delayOfAnErasure(assen)).as("Java").hasHours(72);
+            assertThat(delayOfAnErasure(assen)).hasHours(72);
+        }
+    }
+
+    @Test
+    void case9AnErasureWaits72HoursForAClassFromHttp() {
+        try (MemberNode assen = openWithController()) {
+            Map<String, Object> fields = Map.of(
+                    "dataClass", Map.of("organisation", "assen", "name", "benefits"),
+                    "days", 2555,
+                    "nodes", List.of(assen.ledger().nodeId().key().toString()));
+            assen.http(assen.ledger().accountKey())
+                    .call("attachments", "SetClass", fields)
+                    .succeeded();
+
+            assertThat(delayOfAnErasure(assen)).hasHours(72);
+        }
+    }
+
+    @Test
+    void case9AnErasureWaits72HoursForAClassFromTheCliUnlessTheControllerChoosesOtherwise() {
+        try (MemberNode assen = openWithController()) {
+            String setClass = "call attachments SetClass dataClass.organisation=assen dataClass.name=benefits days=2555"
+                    + " nodes=[\"" + assen.ledger().nodeId().key() + "\"]";
 
             assen.cli(setClass);
-            assertThat(delayOfAnErasure(assen)).as("CLI").hasHours(72);
-
-            Map<String, Object> fields = Map.of(
-                    "dataClass", Map.of("organisation", "assen", "name", "benefits"), "days", 2555, "nodes", List.of(custodian));
-            assen.http(assen.ledger().accountKey()).call("attachments", "SetClass", fields).succeeded();
-            assertThat(delayOfAnErasure(assen)).as("HTTP").hasHours(72);
+            assertThat(delayOfAnErasure(assen)).hasHours(72);
 
             assen.cli(setClass, "cancellationHours=96");
-            assertThat(delayOfAnErasure(assen)).as("the controller's choice").hasHours(96);
+            assertThat(delayOfAnErasure(assen)).hasHours(96);
         }
+    }
+
+    private MemberNode openWithController() {
+        MemberNode assen = MemberNode.open(home("assen"), node -> node.contracts(new SchoolCosts()));
+        assen.cli(
+                "propose call access Grant holder.role=controller holder.account=assen holder.scope=assen terms.upTo=0");
+        return assen;
     }
 
     private Path home(String name) {
@@ -413,20 +505,36 @@ class SafeDefaultsIT {
     }
 
     private MemberNode openWithReader(PrivateKey reader) {
-        return MemberNode.open(home("assen"), node -> node.setting("gateway.readers", idOf(reader).toString()));
+        return MemberNode.open(
+                home("assen"),
+                node -> node.setting("gateway.readers", idOf(reader).toString()));
     }
 
     /** Proposes only the additions, so that no client library can amend the threshold. */
     private static void addOthersOverHttp(MemberNode node) {
         List<Map<String, String>> calls = OTHERS.stream()
                 .map(name -> new Change.AddGovernor(new Governor(name, idOf(newKey()), newKey().publicKey())))
-                .map(call -> node.ledger().state().codec(Change.AddGovernor.class).encode(call))
+                .map(call ->
+                        node.ledger().state().codec(Change.AddGovernor.class).encode(call))
                 .map(encoded -> Map.of("contract", "governance", "call", encoded.toHex()))
                 .toList();
         Instant validUntil = Instant.ofEpochSecond(node.ledger().now().getEpochSecond() + 3_600);
         Map<String, Object> proposal = Map.of(
-                "epoch", "0", "atHeight", "0", "validUntil", validUntil.toString(), "calls", calls, "reason", "", "evidence", List.of());
-        node.http(node.ledger().accountKey()).call("governance", "Propose", Map.of("proposal", proposal)).succeeded();
+                "epoch",
+                "0",
+                "atHeight",
+                "0",
+                "validUntil",
+                validUntil.toString(),
+                "calls",
+                calls,
+                "reason",
+                "",
+                "evidence",
+                List.of());
+        node.http(node.ledger().accountKey())
+                .call("governance", "Propose", Map.of("proposal", proposal))
+                .succeeded();
     }
 
     private static void assertOneVoteRemovesNoGovernor(MemberNode assen) {
@@ -436,8 +544,10 @@ class SafeDefaultsIT {
         assertThat(assen.cli("propose remove-governor breda + remove-governor cuijk + remove-governor delft"))
                 .contains("Approved by assen; 3 are needed");
 
-        assertThat(assen.ledger().governance().status().join().orElseThrow().open()).hasSize(1);
-        assertThat(assen.ledger().config().governance().orElseThrow().governors()).hasSize(4);
+        assertThat(assen.ledger().governance().status().join().orElseThrow().open())
+                .hasSize(1);
+        assertThat(assen.ledger().config().governance().orElseThrow().governors())
+                .hasSize(4);
     }
 
     private static void admitOrganisation(MemberNode node, String name, PrivateKey key) {
@@ -455,7 +565,11 @@ class SafeDefaultsIT {
     }
 
     private static Hash issueEuros(MemberNode node) {
-        return node.ledger().account().call(new TokenContract.Issue("EUR", node.account(), Amount.of(1_000))).join().value();
+        return node.ledger()
+                .account()
+                .call(new TokenContract.Issue("EUR", node.account(), Amount.of(1_000)))
+                .join()
+                .value();
     }
 
     private static Amount balance(MemberNode node, Hash asset, AccountId account) {
@@ -466,9 +580,19 @@ class SafeDefaultsIT {
     private static Duration delayOfAnErasure(MemberNode node) {
         AccountClient controller = node.ledger().account();
         SchoolCosts.Bill data = new SchoolCosts.Bill("Saartje", "NL00TEST0123456789", InputStream::nullInputStream);
-        Hash bill = controller.call(new SchoolCosts.Claim(Attachment.of(data), Amount.of(50))).join().value();
-        long number = controller.call(new AttachmentRecords.Erase(List.of(bill))).join().value();
-        ErasureOrder order = node.ledger().query(new AttachmentRecords.ReceiptOf(number)).join().orElseThrow().order();
+        Hash bill = controller
+                .call(new SchoolCosts.Claim(Attachment.of(data), Amount.of(50)))
+                .join()
+                .value();
+        long number = controller
+                .call(new AttachmentRecords.Erase(List.of(bill)))
+                .join()
+                .value();
+        ErasureOrder order = node.ledger()
+                .query(new AttachmentRecords.ReceiptOf(number))
+                .join()
+                .orElseThrow()
+                .order();
         return Duration.between(order.at(), order.dueAt());
     }
 
