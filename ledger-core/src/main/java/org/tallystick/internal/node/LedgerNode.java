@@ -316,7 +316,6 @@ final class LedgerNode implements Ledger {
         supervisor.close();
     }
 
-    /** Returns the components of the current node. The supervisor replaces them when it restarts the node. */
     /** Returns the quotas that now apply to an account's ordinary calls. */
     CompletableFuture<List<QuotaUse>> quotasOf(AccountId account) {
         return supervisor.readLatest(parts -> parts.queries()
@@ -324,6 +323,7 @@ final class LedgerNode implements Ledger {
                         .ofAccount(account, parts.chain().head(), parts.clock().now())));
     }
 
+    /** Returns the components of the current node. The supervisor replaces them when it restarts the node. */
     private NodeParts parts() {
         return supervisor.node();
     }

@@ -78,12 +78,13 @@ class StaticFilesTest {
     void theClientKnowsTheLabelsOfEachBuiltInContract() throws MalformedException {
         List<RecordContract> contracts = new ArrayList<>(BuiltInContracts.with(new GovernanceContract()));
         contracts.add(BuiltInContracts.batch());
+        BuiltInContracts.names().forEach(name -> BuiltInContracts.named(name).ifPresent(contracts::add));
         List<String> entries = new ArrayList<>();
         for (RecordContract contract : contracts) {
             ContractSchema schema = contract.codec().schema();
             Map<?, ?> json = (Map<?, ?>) JsonText.valueOf(JsonText.parse(schema.toJson()));
             Hash hash = Sha256.hash(Bytes.utf8(JsonText.compact(json.get("labels"))));
-            entries.add("['%s', '%s'],".formatted(schema.contract().name(), hash.toHex()));
+            entries.add("['%s-%s', '%s'],".formatted(schema.contract().name(), schema.version(), hash.toHex()));
         }
 
         assertThat(new String(get("/js/client/built-in.js", Map.of()).body().toArray(), UTF_8))
