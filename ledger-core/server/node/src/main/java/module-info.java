@@ -20,7 +20,9 @@ module org.tallystick.node {
             org.tallystick.cli,
             org.tallystick.spring;
     exports org.tallystick.node.internal.setup to
-            org.tallystick.cli;
+            org.tallystick,
+            org.tallystick.cli,
+            org.tallystick.spring;
     exports org.tallystick.node.internal.tenant to
             org.tallystick,
             org.tallystick.cli;

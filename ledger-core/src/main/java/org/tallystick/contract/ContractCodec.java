@@ -18,8 +18,8 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.Signer;
 import org.tallystick.crypto.SigningDomain;
 import org.tallystick.internal.codec.JsonText;
-import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.schema.Binding;
+import org.tallystick.internal.schema.BuiltInVersions;
 import org.tallystick.internal.schema.JsonValueReader;
 import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.AccountId;
@@ -150,7 +150,7 @@ public final class ContractCodec {
                 .flatMap(type -> Stream.concat(Stream.of(type), groupsOf(type).stream()))
                 .distinct()
                 .flatMap(type -> Stream.of(type.getDeclaredClasses()))
-                .filter(type -> ReleaseRules.hasRecord(contract.id().name(), contract.version(), type));
+                .filter(type -> BuiltInVersions.hasRecord(contract.id().name(), contract.version(), type));
     }
 
     /** A group in another package could be a library class, whose members differ between the versions that nodes run. */

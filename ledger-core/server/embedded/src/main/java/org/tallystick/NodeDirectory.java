@@ -21,7 +21,6 @@ import org.tallystick.node.Setting;
 import org.tallystick.node.SettingsFile;
 import org.tallystick.node.internal.DefaultLedger;
 import org.tallystick.node.internal.MemberCard;
-import org.tallystick.node.internal.NodeGitIgnore;
 import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.storage.internal.DirectoryLock;
@@ -54,7 +53,7 @@ final class NodeDirectory implements AutoCloseable {
         if (!Files.isDirectory(path)) {
             AtomicFiles.createOwnerOnlyDirectory(path);
         }
-        NodeGitIgnore.write(settings);
+        settings.ignoreInGit();
         return new NodeDirectory(settings, DirectoryLock.acquire(path));
     }
 

@@ -382,11 +382,15 @@ public final class MembersContract extends RecordContract {
             requireGatekeeper(context, SystemContext.GLOBAL_SCOPE);
         }
         Directory next = all.withNode(name, node);
-        boolean fits = find(next, name).nodes().size() <= MAX_NODES_PER_ORGANISATION
-                && next.nodes().size() <= Genesis.MAX_MEMBER_NODES;
-        require(fits, new DirectoryFull());
+        require(fits(next, name), new DirectoryFull());
         directory.set(context, next);
         context.emit(new NodeChanged(name, node, true));
+    }
+
+    /** Returns whether the nodes of a member, and of all together, are within their limits. */
+    static boolean fits(Directory all, String member) {
+        return all.find(member).orElseThrow().nodes().size() <= MAX_NODES_PER_ORGANISATION
+                && all.nodes().size() <= Genesis.MAX_MEMBER_NODES;
     }
 
     private void removeNode(RemoveNode call, CallContext context) throws ContractRevert {

@@ -108,6 +108,11 @@ public final class MembersState {
         state.put(TABLES.accounts.stateKey(account), TABLES.accounts.encode(organisation));
     }
 
+    /** Returns the state key of the {@link #directory}. */
+    public static Bytes directoryKey() {
+        return TABLES.directory.stateKey();
+    }
+
     /** Returns all organisations and their nodes. */
     public static Directory directory(StateReader state) {
         return TABLES.directory.get(state).orElse(Directory.EMPTY);
@@ -162,6 +167,25 @@ public final class MembersState {
         }
         AccountId account = new AccountId(Hash.of(key, tablePrefix));
         return TABLES.accounts.stateKey(account).equals(key) ? Optional.of(account) : Optional.empty();
+    }
+
+    /**
+     * Returns the state changes that admit each validator's node to the organisation of its name, if it has none and there is
+     * capacity. Empty on a ledger without members.
+     */
+    public static Map<Bytes, Bytes> admitNodes(StateReader state, ValidatorSet validators) {
+        Directory all = directory(state);
+        if (all.organisations().isEmpty()) {
+            return Collections.emptyMap();
+        }
+        for (Validator validator : validators.validators()) {
+            if (all.find(validator.name()).isPresent()
+                    && all.organisationOf(validator.node()).isEmpty()) {
+                Directory next = all.withNode(validator.name(), validator.node());
+                all = MembersContract.fits(next, validator.name()) ? next : all;
+            }
+        }
+        return Collections.singletonMap(TABLES.directory.stateKey(), TABLES.directory.encode(all));
     }
 
     /** Reverts with {@link MembersContract.QuorumLost} unless a quorum of the validators has admitted nodes. */

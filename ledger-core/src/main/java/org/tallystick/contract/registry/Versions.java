@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.tallystick.internal.contract.ReleaseRules;
+import org.tallystick.internal.schema.BuiltInVersions;
 import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
@@ -36,7 +36,7 @@ public record Versions(List<ActiveVersion> active, List<Release> coming, List<Ac
         }
 
         private ActiveVersion in(int protocol) {
-            return new ActiveVersion(name, Math.max(version, ReleaseRules.versionIn(protocol, name)), code, since);
+            return new ActiveVersion(name, Math.max(version, BuiltInVersions.versionIn(protocol, name)), code, since);
         }
     }
 

@@ -3,7 +3,7 @@ package org.tallystick.contract.store;
 import java.util.Optional;
 import org.tallystick.contract.Label;
 import org.tallystick.contract.Reason;
-import org.tallystick.internal.contract.SinceProtocol;
+import org.tallystick.internal.schema.SinceProtocol;
 import org.tallystick.internal.text.TextBounds;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;

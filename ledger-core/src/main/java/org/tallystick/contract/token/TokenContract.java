@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contract.AllowedWhilePaused;
@@ -24,9 +25,9 @@ import org.tallystick.contract.Unit;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.contract.ProtocolRule;
 import org.tallystick.internal.contract.ReleaseRules;
-import org.tallystick.internal.contract.SinceProtocol;
 import org.tallystick.internal.contract.SystemAccounts;
 import org.tallystick.internal.contract.SystemContext;
+import org.tallystick.internal.schema.SinceProtocol;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -62,7 +63,7 @@ public final class TokenContract extends RecordContract {
     private static final Set<AccountId> CANNOT_SPEND = ReleaseRules.builtInNames().stream()
             .map(name -> new ContractId(name).account())
             .filter(account -> !account.equals(SystemAccounts.GOVERNANCE))
-            .collect(Collectors.toUnmodifiableSet());
+            .collect(Collectors.toCollection(TreeSet::new));
 
     /**
      * Creates an asset of the sender, without supply, and returns its id. Its decimals and cap never change.

@@ -166,7 +166,7 @@ public record BackupVerifier(
                 boolean isServed = height == head || has(ColumnFamily.BODIES, height);
                 require(!isServed || RecoveryBlock.isEmpty(header), "the recovery block " + height + " is not empty");
                 require(
-                        height < head || RecoveryBlock.followsFromParent(store, header, config),
+                        height < head || RecoveryBlock.followsFromParent(store, header, config, verifier.genesis()),
                         "block " + height + " does not follow from its recovery");
                 checkConsent(height, hash);
             } else if (height > 0

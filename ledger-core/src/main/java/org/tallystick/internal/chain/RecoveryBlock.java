@@ -1,6 +1,7 @@
 package org.tallystick.internal.chain;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.StateReader;
 import org.tallystick.contract.governance.ConfigChanges;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
@@ -22,10 +24,12 @@ import org.tallystick.contract.members.MembersState;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.EncodedReceipts;
+import org.tallystick.internal.contract.ProtocolRule;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.TreeChanges;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
+import org.tallystick.internal.state.StateReads;
 import org.tallystick.internal.trie.BucketTrie;
 import org.tallystick.internal.trie.StateTree;
 import org.tallystick.model.BlockHeader;
@@ -99,12 +103,17 @@ public final class RecoveryBlock {
         try {
             requirement.accept(statement.config());
             if (genesis.lists(MembersContract.ID)) {
+                StateReader members = head.of(MembersContract.ID);
+                Map<Bytes, Bytes> admitted = admissions(members, statement);
                 MembersState.requireQuorum(
-                        head.of(MembersContract.ID), statement.config().validators());
+                        key -> Optional.ofNullable(admitted.get(key)).or(() -> members.get(key)),
+                        statement.config().validators());
             }
         } catch (ContractRevert e) {
-            return Optional.of(
-                    "too few of its validators have admitted nodes; name fewer, and add the others afterwards");
+            boolean admitsNodes = ProtocolRule.RECOVERY_ADMITS_NODES.appliesTo(now.parameters());
+            return Optional.of("too few of its validators have admitted nodes; "
+                    + (admitsNodes ? "give each new one the name of its organisation, or " : "")
+                    + "name fewer, and add the others afterwards");
         } catch (IllegalArgumentException e) {
             return Optional.of("the engine does not support its configuration: " + e.getMessage());
         }
@@ -123,7 +132,8 @@ public final class RecoveryBlock {
 
     /** Builds the block for a verified recovery statement. */
     public static BlockState buildOn(BlockState parent, RecoveryStatement statement) {
-        Map<HashedKey, Optional<Bytes>> changes = writes(parent.epochInfo().config(), statement);
+        Map<HashedKey, Optional<Bytes>> changes =
+                writes(parent, parent.epochInfo().config(), statement);
         changes.entrySet().removeIf(write -> write.getValue().isEmpty() && parent.get(write.getKey()) == null);
         BlockState.Executed executed = new BlockState.Executed(
                 EncodedReceipts.NONE,
@@ -148,23 +158,44 @@ public final class RecoveryBlock {
                 parent, header, HeaderCodec.hash(header), BlockCodec.encodeBody(List.of()), List.of(), executed);
     }
 
-    private static Map<HashedKey, Optional<Bytes>> writes(LedgerConfig before, RecoveryStatement statement) {
+    /** Without these, a ledger that has lost all its node keys could never continue. */
+    private static Map<Bytes, Bytes> admissions(StateReader members, RecoveryStatement statement) {
+        LedgerConfig config = statement.config();
+        return ProtocolRule.RECOVERY_ADMITS_NODES.appliesTo(config.parameters())
+                ? MembersState.admitNodes(members, config.validators())
+                : Map.of();
+    }
+
+    /** @param state the parent's, of which only the members' directory is read */
+    private static Map<HashedKey, Optional<Bytes>> writes(
+            StateReads state, LedgerConfig before, RecoveryStatement statement) {
         ScheduledChange change = new ScheduledChange(statement.height() + 1, statement.config());
         Map<HashedKey, Optional<Bytes>> changes = new HashMap<>();
         GenesisState.put(changes, GovernanceContract.ID, GovernanceState.of(before, change));
+        GenesisState.put(changes, MembersContract.ID, admissions(state.of(MembersContract.ID), statement));
         // possibly left by a change that this recovery supersedes
         changes.putIfAbsent(HashedKey.of(StateKey.of(GovernanceContract.ID, GovernanceState.POWERS)), Optional.empty());
         return changes;
     }
 
-    /** Stores the hashes of the values that a recovery overwrites, in key order and zero for none, for {@link #followsFromParent}. */
+    /**
+     * Stores what {@link #followsFromParent} needs: the hashes of the values that a recovery overwrites, in key order and zero for
+     * none, and then the members' directory if that is among them.
+     */
     static void putOverwritten(WriteBatch batch, BlockState parent, Bytes certificate) {
         Map<HashedKey, Optional<Bytes>> before = writes(
-                parent.epochInfo().config(), read(certificate).orElseThrow().statement());
+                parent,
+                parent.epochInfo().config(),
+                read(certificate).orElseThrow().statement());
         before.replaceAll((key, value) -> Optional.ofNullable(parent.get(key)));
         CanonicalWriter out = new CanonicalWriter(256);
         TreeChanges.of(before).forEach(old -> out.hash(old.valueHash() == null ? Hash.ZERO : old.valueHash()));
+        before.getOrDefault(directoryKey(), Optional.empty()).ifPresent(out::raw);
         batch.put(ColumnFamily.META, Columns.BEFORE_RECOVERY, out.toArray());
+    }
+
+    private static HashedKey directoryKey() {
+        return HashedKey.of(StateKey.of(MembersContract.ID, MembersState.directoryKey()));
     }
 
     /** Whether a header has no proposer, transactions or receipts. The governors do not sign these fields. */
@@ -179,23 +210,40 @@ public final class RecoveryBlock {
      * Verifies the roots of a store's last block, which no validator has attested yet. The state must have the recovery's writes,
      * and without them the parent's root.
      */
-    static boolean followsFromParent(StoreReader store, BlockHeader head, LedgerConfig before) {
+    static boolean followsFromParent(StoreReader store, BlockHeader head, LedgerConfig before, Genesis genesis) {
         ChainReader reader = new ChainReader(store);
         Optional<BlockHeader> parent = reader.header(head.height() - 1);
-        List<StateTree.Change> writes = TreeChanges.of(writes(
-                before, read(reader.certificate(head.height())).orElseThrow().statement()));
+        RecoveryStatement statement =
+                read(reader.certificate(head.height())).orElseThrow().statement();
+        Map<HashedKey, Optional<Bytes>> written = writes(key -> null, before, statement);
+        boolean writesDirectory =
+                genesis.lists(MembersContract.ID) && ProtocolRule.RECOVERY_ADMITS_NODES.appliesTo(before.parameters());
+        if (writesDirectory) {
+            written.put(directoryKey(), Optional.empty());
+        }
+        int hashBytes = written.size() * Hash.SIZE;
         byte[] overwritten = store.get(ColumnFamily.META, Columns.BEFORE_RECOVERY);
-        if (parent.isEmpty() || overwritten == null || overwritten.length != writes.size() * Hash.SIZE) {
+        if (parent.isEmpty()
+                || overwritten == null
+                || (writesDirectory ? overwritten.length <= hashBytes : overwritten.length != hashBytes)) {
             return false;
         }
         List<StateTree.Change> undo = new ArrayList<>();
-        for (StateTree.Change write : writes) {
+        for (StateTree.Change write : TreeChanges.of(written)) {
             Hash old = Hash.of(overwritten, undo.size() * Hash.SIZE);
             undo.add(new StateTree.Change(write.key(), old.equals(Hash.ZERO) ? null : old));
         }
         StateTree undone = BucketTrie.open(store, 0).with(undo);
-        return undone.root().equals(parent.get().stateRoot())
-                && undone.with(writes).root().equals(head.stateRoot())
+        if (!undone.root().equals(parent.get().stateRoot())) {
+            return false;
+        } else if (writesDirectory) {
+            Bytes directory = Bytes.wrap(Arrays.copyOfRange(overwritten, hashBytes, overwritten.length));
+            if (!undo.containsAll(TreeChanges.of(Map.of(directoryKey(), Optional.of(directory))))) {
+                return false;
+            }
+            written = writes(key -> directory, before, statement);
+        }
+        return undone.with(TreeChanges.of(written)).root().equals(head.stateRoot())
                 && new HistoryTree(store)
                         .frontierAfter(parent.get())
                         .filter(history -> history.root().equals(head.historyRoot()))

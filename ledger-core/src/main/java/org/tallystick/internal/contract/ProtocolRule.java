@@ -1,10 +1,11 @@
 package org.tallystick.internal.contract;
 
+import org.tallystick.internal.schema.BuiltInVersions;
 import org.tallystick.model.Parameters;
 
 /**
  * The rules in which the protocol versions differ. Stored blocks must replay, so a rule never applies below its version, and
- * the code that it replaces stays. New calls or tables also need a new {@linkplain ReleaseRules#versionIn version} of their
+ * the code that it replaces stays. New calls or tables also need a new {@linkplain BuiltInVersions#versionIn version} of their
  * built-in contract.
  */
 public enum ProtocolRule {
@@ -28,6 +29,9 @@ public enum ProtocolRule {
 
     /** A write to another organisation's log or store needs the writer's acceptance of its owner. */
     ACCEPTED_OWNERS(3),
+
+    /** A recovery admits a validator's new node to the organisation of that name. */
+    RECOVERY_ADMITS_NODES(3),
 
     /** Replacing an allowance needs the expected one. */
     EXPECTED_ALLOWANCES(3),

@@ -13,24 +13,7 @@ public final class ReleaseRules {
     private static final List<String> ADDED_ONCE =
             List.of("access", "accounts", "approvals", "attachments", "bridge", "kv", "log", "token");
 
-    /** These have version 2 from protocol 3. */
-    private static final List<String> CHANGED_IN_PROTOCOL_3 = List.of("kv", "log", "token");
-
     private ReleaseRules() {}
-
-    /**
-     * Returns the version of a built-in contract that a protocol has; 1 for any other name. A genesis or release always names
-     * version 1 of a built-in contract, and gets this one.
-     */
-    public static int versionIn(int protocol, String name) {
-        return protocol >= 3 && CHANGED_IN_PROTOCOL_3.contains(name) ? 2 : 1;
-    }
-
-    /** Returns whether a version of a contract has one of its nested classes; see {@link SinceProtocol}. */
-    public static boolean hasRecord(String name, int version, Class<?> type) {
-        SinceProtocol since = type.getDeclaredAnnotation(SinceProtocol.class);
-        return since == null || version >= versionIn(since.value(), name);
-    }
 
     /** Returns whether a name is reserved for a built-in contract. */
     public static boolean isBuiltIn(String name) {

@@ -27,8 +27,8 @@ import org.tallystick.contract.staking.StakingContract;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.LogContract;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.execution.SystemContract.Privilege;
+import org.tallystick.internal.schema.BuiltInVersions;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -260,7 +260,7 @@ public final class BuiltInContracts {
 
     /** Returns the latest version of the named contract, for its schema only: it is not bound to an engine. */
     public static Optional<RecordContract> named(String name) {
-        return named(name, ReleaseRules.versionIn(Parameters.MAX_PROTOCOL, name));
+        return named(name, BuiltInVersions.versionIn(Parameters.MAX_PROTOCOL, name));
     }
 
     /** Like {@link #named(String)}, for one version. */
@@ -272,7 +272,7 @@ public final class BuiltInContracts {
 
     /** Returns the version of a built-in contract that a protocol has. Returns any other contract unchanged. */
     public static Contract<?> in(int protocol, Contract<?> contract) {
-        int version = ReleaseRules.versionIn(protocol, contract.id().name());
+        int version = BuiltInVersions.versionIn(protocol, contract.id().name());
         return has(contract) && version != contract.version()
                 ? named(contract.id().name(), version).orElseThrow()
                 : contract;

@@ -15,7 +15,7 @@ import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.registry.Versions;
-import org.tallystick.internal.contract.ReleaseRules;
+import org.tallystick.internal.schema.BuiltInVersions;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.SchemaHistory;
 import org.tallystick.internal.state.StateKey;
@@ -71,7 +71,7 @@ final class ReleaseActivation {
     private static void upgradeBuiltIns(int protocol, long since, StateOverlay block) {
         for (Versions.ActiveVersion active :
                 RegistryState.versions(block.of(RegistryContract.ID)).active()) {
-            int version = ReleaseRules.versionIn(protocol, active.name());
+            int version = BuiltInVersions.versionIn(protocol, active.name());
             if (active.version() < version) {
                 activate(new Release(active.name(), version, Optional.empty(), 0), since, block);
             }

@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.tallystick.contract.RecordContract;
-import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.contract.SystemContext;
+import org.tallystick.internal.schema.BuiltInVersions;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -107,7 +107,7 @@ final class SystemContract<C extends RecordContract> {
     }
 
     int latestVersion() {
-        return ReleaseRules.versionIn(Parameters.MAX_PROTOCOL, id.name());
+        return BuiltInVersions.versionIn(Parameters.MAX_PROTOCOL, id.name());
     }
 
     RecordContract forEngine(Genesis genesis, ConsensusEngine engine) {
@@ -154,7 +154,7 @@ final class SystemContract<C extends RecordContract> {
             this.factory = factory;
         }
 
-        /** Required if {@link ReleaseRules#versionIn} has a version after the first. */
+        /** Required if {@link BuiltInVersions#versionIn} has a version after the first. */
         Builder<C> laterVersions(IntFunction<C> value) {
             versionFactory = value;
             return this;

@@ -60,14 +60,15 @@ public final class QuotaFindings {
         details.put("bytesPerDay", Long.toString(raised.bytesPerDay()));
         details.put("stateBytes", Long.toString(raised.stateBytes()));
         raised.bytesPerMinute().ifPresent(limit -> details.put("bytesPerMinute", limit.toString()));
-        String remedy = Remedies.of(Cause.QUOTA_NEARLY_USED, Map.of("fields", fields(use.organisation(), raised)));
+        String remedy = Remedies.of(Cause.QUOTA_NEARLY_USED, Map.of("command", proposal(use.organisation(), raised)));
         return Finding.of(Cause.QUOTA_NEARLY_USED, Optional.empty(), text, remedy, true, details);
     }
 
-    /** Returns the fields of {@code SetQuota} as shell words. No name has a character that is special within double quotes. */
-    private static String fields(String organisation, Quota quota) {
+    /** Returns the command that proposes a quota. No name has a character that is special within double quotes. */
+    private static String proposal(String organisation, Quota quota) {
         String name = "organisation=" + organisation;
-        return (name.contains(" ") || name.contains("'") ? '"' + name + '"' : name)
+        return "tallystick propose call members SetQuota "
+                + (name.contains(" ") || name.contains("'") ? '"' + name + '"' : name)
                 + " quota.bytesPerDay=" + quota.bytesPerDay()
                 + " quota.stateBytes=" + quota.stateBytes()
                 + quota.bytesPerMinute()

@@ -179,9 +179,7 @@ final class Remedies {
             own(
                     Cause.PROJECTION_LAG,
                     "The ledger is unaffected. The projection catches up once the database works and keeps pace."),
-            own(
-                    Cause.QUOTA_NEARLY_USED,
-                    "If that use is intended, the governors approve `tallystick propose call members SetQuota {fields}`."),
+            own(Cause.QUOTA_NEARLY_USED, "If that use is intended, the governors approve `{command}`."),
             own(Cause.INTERNAL_ERROR, "Restart it, and report the error with the log."),
             own(Cause.NOTICE, ""));
 

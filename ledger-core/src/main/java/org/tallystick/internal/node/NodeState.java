@@ -49,7 +49,7 @@ import org.tallystick.spi.storage.StorageException;
 final class NodeState implements LedgerState {
     private final NodeSupervisor supervisor;
     private final LedgerSchemas schemas;
-    private final AccountRemovals removals = new AccountRemovals(this::history);
+    private final AccountRemovals removals = new AccountRemovals(new RemovalHistory(this::history));
 
     NodeState(NodeSupervisor supervisor, Genesis genesis) {
         this.supervisor = supervisor;

@@ -10,8 +10,8 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contract.RecordContract;
-import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.execution.BuiltInContracts;
+import org.tallystick.internal.schema.BuiltInVersions;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Parameters;
 
@@ -50,7 +50,9 @@ class LibraryInitialisationTest {
             }
             for (String name : BuiltInContracts.names()) {
                 check(name, () -> BuiltInContracts.named(name).map(RecordContract::codec));
-                check(name, () -> BuiltInContracts.schema(name, ReleaseRules.versionIn(Parameters.MAX_PROTOCOL, name)));
+                check(
+                        name,
+                        () -> BuiltInContracts.schema(name, BuiltInVersions.versionIn(Parameters.MAX_PROTOCOL, name)));
             }
             initialise(Billed.class.getName());
             return billed;

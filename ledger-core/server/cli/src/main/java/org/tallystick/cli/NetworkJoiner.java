@@ -17,7 +17,6 @@ import org.tallystick.node.Setting;
 import org.tallystick.node.SettingsFile;
 import org.tallystick.node.internal.JoiningConsent;
 import org.tallystick.node.internal.MemberCard;
-import org.tallystick.node.internal.NodeGitIgnore;
 import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine.Option;
@@ -84,7 +83,7 @@ final class NetworkJoiner {
         boolean isGovernor = genesis.governance()
                 .filter(governance -> governance.governors().contains(own.governor()))
                 .isPresent();
-        NodeGitIgnore.write(settings);
+        settings.ignoreInGit();
         GenesisFile.save(settings.path(Setting.GENESIS), content);
         List<String> stored = storePeers(settings, content.peers(), own);
         if (acceptsCode) {

@@ -20,7 +20,6 @@ import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
-import org.tallystick.node.internal.NodeGitIgnore;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
@@ -111,7 +110,7 @@ final class StoreCommands {
             if (!Files.exists(file)) {
                 throw new NoSuchFileException(file.toString());
             }
-            NodeGitIgnore.write(settings);
+            settings.ignoreInGit();
             long height;
             try (FileChannel lock = FileChannel.open(
                     settings.file("restore.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {

@@ -51,7 +51,7 @@ class ArgumentsTest extends Terminal {
     void aPassphraseThatCanBeReadOnlyOnceMakesNoKeys() {
         environment.put("TALLYSTICK_PASSPHRASE_FILE", "/dev/null");
         isRejected(type("a", "init a"), "must be a regular file");
-        assertThat(directory.resolve("a")).isEmptyDirectory();
+        assertThat(directory.resolve("a").toFile().list()).containsExactly(".gitignore");
     }
 
     @Test

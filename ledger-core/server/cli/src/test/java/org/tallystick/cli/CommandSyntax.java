@@ -27,6 +27,7 @@ import org.tallystick.contract.staking.StakingContract;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.LogContract;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.internal.query.CallDefaults;
 import org.tallystick.model.Hash;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.FieldType;
@@ -235,6 +236,10 @@ final class CommandSyntax {
                 if (args.get(0).equals("token") && args.get(1).equals("Transfer") && !given.contains(".memo")) {
                     given.add(".memo"); // it may be omitted
                 }
+                CallDefaults.of(schema.contract(), (RecordType) type).keySet().stream()
+                        .map("."::concat)
+                        .filter(path -> !given.contains(path))
+                        .forEach(given::add);
                 takeFields("", type, given, problems);
                 given.forEach(path -> problems.add("there is no field " + path.substring(1)));
             }

@@ -27,7 +27,6 @@ import org.tallystick.gateway.bootstrap.HttpPort;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
-import org.tallystick.node.internal.NodeGitIgnore;
 import org.tallystick.node.internal.tenant.HostExecutors;
 import org.tallystick.node.internal.tenant.HostLink;
 import org.tallystick.node.internal.tenant.HostRef;

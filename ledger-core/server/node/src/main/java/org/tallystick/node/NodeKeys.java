@@ -24,7 +24,6 @@ import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.crypto.RandomPassphrases;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
-import org.tallystick.node.internal.NodeGitIgnore;
 import org.tallystick.signers.DeviceException;
 import org.tallystick.signers.DeviceSigner;
 import org.tallystick.support.AtomicFiles;

@@ -56,7 +56,6 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 import org.tallystick.node.internal.DefaultLedger;
-import org.tallystick.node.internal.NodeGitIgnore;
 import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.projection.SqlProjection;
@@ -479,6 +478,12 @@ public final class NodeSettings implements AutoCloseable {
      */
     public static Genesis.Builder genesisBuilder(String network, List<Contract<?>> contracts) {
         return genesisBuilder(network, BftEngine.NAME, contracts);
+    }
+
+    /** Adds the rules that keep this node's files out of Git, if its directory exists. Blocks. */
+    @Experimental
+    public void ignoreInGit() {
+        NodeGitIgnore.write(this);
     }
 
     /** As {@link #genesisBuilder(String, List)}, with the engine of the given name. */

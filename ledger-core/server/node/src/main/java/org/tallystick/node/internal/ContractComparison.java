@@ -34,7 +34,7 @@ public record ContractComparison(Ledger ledger) {
     }
 
     /** Returns the code of a contract's active version; empty if it has none, or is built in. */
-    Optional<ContractCode> activeCode(String name) {
+    public Optional<ContractCode> activeCode(String name) {
         return versions().active().stream()
                 .filter(active -> active.name().equals(name))
                 .flatMap(active -> active.code().stream())

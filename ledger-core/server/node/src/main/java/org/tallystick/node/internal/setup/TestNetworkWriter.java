@@ -34,7 +34,6 @@ import org.tallystick.node.SettingsFile;
 import org.tallystick.node.internal.DefaultLedger;
 import org.tallystick.node.internal.EngineJarFiles;
 import org.tallystick.node.internal.MemberCard;
-import org.tallystick.node.internal.NodeGitIgnore;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.support.AtomicFiles;
 
@@ -207,7 +206,7 @@ public final class TestNetworkWriter {
         requireAbsent(node);
         try (NodeSettings settings = settingsOf(node)) {
             AtomicFiles.createOwnerOnlyDirectory(settings.path(Setting.DIRECTORY));
-            NodeGitIgnore.write(settings);
+            settings.ignoreInGit();
             EngineJarFiles.replace(settings.path(Setting.DIRECTORY), EngineJarFiles.in(directory));
             Map<Setting, String> values = new HashMap<>(node.settings());
             values.put(Setting.ENGINE_JARS, String.join(",", EngineJarFiles.namesIn(directory)));

@@ -1,4 +1,4 @@
-package org.tallystick.node.internal;
+package org.tallystick.node;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.tallystick.node.NodeSettings;
-import org.tallystick.node.Setting;
+import org.tallystick.node.internal.JoiningConsent;
+import org.tallystick.node.internal.MemberCard;
 import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.signers.DeviceSigner;
 import org.tallystick.support.GitIgnore;
 
 /** Keeps the files of a node, or of a host with its tenants, out of Git. */
-public final class NodeGitIgnore {
+final class NodeGitIgnore {
     private static final List<Setting> PRIVATE_FILES =
             List.of(Setting.KEYS, Setting.ACCOUNT, Setting.RECOVERY_KEY, Setting.PASSPHRASE_FILE, Setting.WATERMARKS);
 
@@ -33,7 +33,7 @@ public final class NodeGitIgnore {
     private NodeGitIgnore() {}
 
     /** Writes the missing rules, if the node's directory exists. Blocks. */
-    public static void write(NodeSettings settings) {
+    static void write(NodeSettings settings) {
         Path directory = settings.path(Setting.DIRECTORY);
         List<String> own = new ArrayList<>(OF_EVERY_NODE);
         own.addAll(settings.flag(Setting.TENANTS) ? OF_HOST : OF_ONE_LEDGER);

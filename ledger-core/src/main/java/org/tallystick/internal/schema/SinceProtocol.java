@@ -1,4 +1,4 @@
-package org.tallystick.internal.contract;
+package org.tallystick.internal.schema;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -6,7 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a record that a built-in contract gained with a protocol version. Earlier {@linkplain ReleaseRules#versionIn versions}
+ * Marks a record that a built-in contract gained with a protocol version. Earlier {@linkplain BuiltInVersions#versionIn versions}
  * of the contract omit it, so that their schemas, which are ledger state, stay as they are.
  */
 @Retention(RetentionPolicy.RUNTIME)

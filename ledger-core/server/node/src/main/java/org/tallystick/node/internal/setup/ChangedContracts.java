@@ -1,4 +1,4 @@
-package org.tallystick.node.internal;
+package org.tallystick.node.internal.setup;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +14,7 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.node.NodeApplication;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
+import org.tallystick.node.internal.ContractComparison;
 
 /**
  * Fails a start that would ignore an edit: a contract has other code than the ledger, under the active version. This applies where
