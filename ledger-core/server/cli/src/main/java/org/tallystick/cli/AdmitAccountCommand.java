@@ -1,6 +1,5 @@
 package org.tallystick.cli;
 
-import java.util.concurrent.CompletableFuture;
 import org.tallystick.cli.TallystickCli.Remote;
 import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.model.AccountId;
@@ -20,15 +19,40 @@ final class AdmitAccountCommand implements Remote {
     @Option(names = "--read", description = "Also let it read everything at your organisation's gateways.")
     private boolean mayRead;
 
+    @Option(names = "--revoke", description = "Undo this: remove it, or end another member's access at your gateways.")
+    private boolean isRevocation;
+
     @Mixin
     private RunningNode.SigningOptions signing;
 
     @Override
     public Reply run(RunningNode node) {
         AccountId account = account(node);
-        String organisation = send(new AccountAdmission(node.ledger(), signing.at(node)), account)
+        AccountAdmission admission = new AccountAdmission(node.ledger(), signing.at(node));
+        if (isRevocation && mayRead) {
+            throw Exit.USAGE.because("--revoke ends reading and writing; leave out --read");
+        }
+        try {
+            return isRevocation ? revoke(admission, account) : admit(admission, account);
+        } catch (AccountAdmission.RefusedException e) {
+            throw Exit.REJECTED.because(e.getMessage());
+        }
+    }
+
+    private static Reply revoke(AccountAdmission admission, AccountId account) {
+        boolean isRemoved = admission.revoke(account).join();
+        String effect = isRemoved
+                ? " is removed, and can neither write nor read."
+                : " is not of your organisation. It no longer has the access that this command gives at your gateways.";
+        return Reply.ok("Account " + account + effect).with("account", account).with("removed", isRemoved);
+    }
+
+    private Reply admit(AccountAdmission admission, AccountId account) {
+        String organisation = admission
+                .admit(account, mayRead ? Access.READ_AND_WRITE : Access.WRITE)
                 .join();
-        String rights = mayRead ? "It may write, and read at your gateways." : "It may write.";
+        String rights =
+                mayRead ? "It may write, and read at your gateways." : "It may write, and keeps any other right.";
         return Reply.ok("Account " + account + " belongs to \"" + organisation + "\". " + rights)
                 .with("account", account)
                 .with("organisation", organisation);
@@ -39,14 +63,6 @@ final class AdmitAccountCommand implements Remote {
             return node.accounts().parse(name);
         } catch (IllegalArgumentException e) {
             throw Exit.USAGE.because(e.getMessage());
-        }
-    }
-
-    private CompletableFuture<String> send(AccountAdmission admission, AccountId account) {
-        try {
-            return admission.admit(account, mayRead ? Access.READ_AND_WRITE : Access.WRITE);
-        } catch (AccountAdmission.RefusedException e) {
-            throw Exit.REJECTED.because(e.getMessage());
         }
     }
 }

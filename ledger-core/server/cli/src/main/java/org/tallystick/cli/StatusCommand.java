@@ -109,6 +109,7 @@ final class StatusCommand implements Remote {
         Optional<Governance> governance = ledger.config().governance();
         governance.map(StatusCommand::governorsLine).ifPresent(lines::add);
         lines.addAll(printer.lines());
+        lines.add("Protocol:   " + describeProtocol(ledger));
         lines.add("Contracts:  " + line(versions));
         lines.addAll(report.lines());
         lines.add("Version:    " + BuildInfo.current().describe());
@@ -123,6 +124,7 @@ final class StatusCommand implements Remote {
                 .with("height", Long.toString(now.head().height()))
                 .with("block", now.head().hash())
                 .with("epoch", Long.toString(now.epoch()))
+                .with("protocol", ledger.parameters().protocol())
                 .with("peers", now.peers())
                 .with("validators", validators)
                 .with("quorum", now.quorum())
@@ -134,6 +136,14 @@ final class StatusCommand implements Remote {
                 .with("coming", report.pendingAsJson())
                 .with("needsConsent", report.withheld())
                 .with("build", TallystickCli.versionReply().json());
+    }
+
+    private static String describeProtocol(Ledger ledger) {
+        int active = ledger.parameters().protocol();
+        int highest = BuildInfo.current().protocol();
+        return active < highest && ledger.config().governance().isPresent()
+                ? active + " on this ledger. Once all nodes are upgraded: tallystick propose protocol " + highest
+                : active + " on this ledger";
     }
 
     private static String governorsLine(Governance governance) {

@@ -1,6 +1,7 @@
 package org.tallystick.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -89,7 +90,8 @@ class AdmitAccountCommandTest {
         type("admit " + CLIENT + " --read", Exit.OK);
         assertThat(scopesOfLocalReaders()).containsExactlyInAnyOrder("delft", "delft/client");
 
-        type("call members RemoveAccount organisation=delft account=" + CLIENT, Exit.OK);
+        type("admit " + CLIENT + " --revoke", Exit.OK);
+        assertThat(organisationOfClient()).isEmpty();
         type("admit " + CLIENT, Exit.OK);
         assertThat(scopesOfLocalReaders()).containsExactly("delft/client");
         type("admit nobody", Exit.USAGE);
@@ -108,6 +110,10 @@ class AdmitAccountCommandTest {
         assertThat(type("admit " + CLIENT + " --read", Exit.OK)).contains("\"gouda\"");
         assertThat(organisationOfClient()).contains("gouda");
         assertThat(scopesOfLocalReaders()).containsExactly("delft");
+
+        type("admit " + CLIENT + " --revoke", Exit.OK);
+        assertThat(organisationOfClient()).contains("gouda");
+        assertThat(scopesOfLocalReaders()).isEmpty();
     }
 
     @Test
@@ -121,6 +127,21 @@ class AdmitAccountCommandTest {
         assertThat(organisationOfClient()).isEmpty();
         type("admit " + CLIENT, Exit.OK);
         assertThat(organisationOfClient()).contains("delft");
+    }
+
+    @Test
+    void statusShowsTheLedgersProtocolAndTheProposalThatRaisesIt() {
+        open(genesis -> genesis.closedNetwork().protocol(2));
+
+        String line = type("status", Exit.OK)
+                .lines()
+                .filter(text -> text.startsWith("Protocol:"))
+                .findFirst()
+                .orElseThrow();
+        assertThat(line).contains("2 on this ledger");
+        type(line.substring(line.indexOf("propose")), Exit.OK);
+
+        await().until(() -> node.ledger().parameters().protocol() == 3);
     }
 
     @Test

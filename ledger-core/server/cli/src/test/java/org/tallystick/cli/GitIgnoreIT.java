@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +32,6 @@ import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /** What {@code git add .} stages in a project in which nodes were created. */
 @Timeout(300)
-@Tag("slow")
 class GitIgnoreIT {
     private static final char[] PASSPHRASE = "a passphrase".toCharArray();
 

@@ -64,10 +64,7 @@ public final class AccountAdmission {
      * @throws RefusedException if this ledger or this sender cannot do it
      */
     public CompletableFuture<String> admit(AccountId account, Access access) {
-        if (!ledger.genesis().lists(MembersContract.ID)) {
-            throw new RefusedException("this ledger has no members, so it admits no accounts. To let one read, and send"
-                    + " its own transactions, add it to the setting gateway.readers");
-        }
+        requireMembers();
         boolean hasLocalReaders = ProtocolRule.LOCAL_READERS.appliesTo(ledger.parameters());
         if (access == Access.READ_AND_WRITE && !hasLocalReaders) {
             throw new RefusedException(
@@ -81,11 +78,43 @@ public final class AccountAdmission {
             calls.add(new MembersContract.AdmitAccount(own, account));
         }
         if (hasLocalReaders) {
-            LocalReaderRole.scope(own, access.gatewayScope)
-                    .map(scope -> new AccessContract.Holder(LocalReaderRole.NAME, account, scope))
-                    .ifPresent(holder -> calls.add(new AccessContract.Grant(holder, NO_AMOUNT)));
+            holder(account, own, access).ifPresent(holder -> calls.add(new AccessContract.Grant(holder, NO_AMOUNT)));
         }
         return send(calls).thenApply(done -> present.orElse(own));
+    }
+
+    /**
+     * Undoes {@link #admit}: removes an account of the gatekeeper's organisation, or ends another's access at its gateways.
+     *
+     * @return whether the account was removed, once the transaction is final
+     * @throws RefusedException if this ledger or this sender cannot do it
+     */
+    public CompletableFuture<Boolean> revoke(AccountId account) {
+        requireMembers();
+        String own = ownOrganisation();
+        if (organisationOf(account).equals(Optional.of(own))) {
+            return send(List.of(new MembersContract.RemoveAccount(own, account)))
+                    .thenApply(done -> true);
+        }
+        List<Call<?>> calls = new ArrayList<>();
+        if (ProtocolRule.LOCAL_READERS.appliesTo(ledger.parameters())) {
+            for (Access access : Access.values()) {
+                holder(account, own, access).map(AccessContract.Revoke::new).ifPresent(calls::add);
+            }
+        }
+        return send(calls).thenApply(done -> false);
+    }
+
+    private static Optional<AccessContract.Holder> holder(AccountId account, String organisation, Access access) {
+        return LocalReaderRole.scope(organisation, access.gatewayScope)
+                .map(scope -> new AccessContract.Holder(LocalReaderRole.NAME, account, scope));
+    }
+
+    private void requireMembers() {
+        if (!ledger.genesis().lists(MembersContract.ID)) {
+            throw new RefusedException("this ledger has no members, so it admits no accounts. To let one read, and send"
+                    + " its own transactions, add it to the setting gateway.readers");
+        }
     }
 
     private CompletableFuture<?> send(List<Call<?>> calls) {

@@ -80,7 +80,7 @@ public final class ChangedContracts {
                     "If neither the source nor the contract's settings have changed, another compiler or other compiler"
                             + " options may be the cause; release that build in the same way.");
             lines.add("To open the ledger without the class, and keep running the released code, " + remedies.omit());
-            throw new LedgerException(String.join("\n", lines));
+            throw new LedgerException(String.join(" ", lines));
         }
     }
 
@@ -109,7 +109,8 @@ public final class ChangedContracts {
                     .filter(code -> !comparison.wasReleased(code) && !comparison.isActive(code))
                     .map(code -> finding + steps);
         } catch (IllegalArgumentException e) {
-            return Optional.of(finding + "fix the following, " + steps + "\n" + e.getMessage());
+            return Optional.of(finding + "fix the following, " + steps + " "
+                    + e.getMessage().replace("\n", " "));
         }
     }
 }
