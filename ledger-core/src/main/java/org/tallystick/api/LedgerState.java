@@ -100,7 +100,7 @@ public interface LedgerState extends ContractCodecs, QueryClient {
     Optional<AccountRecord> keysBlocking(AccountId account);
 
     /**
-     * Returns whether the governors or this node's organisation have removed an account, and it has not been admitted since.
+     * Returns whether the governors or this node's organisation have removed an account, and neither has admitted it since.
      * The node then gives it no access of its own accord. Reads a few state entries on the calling thread.
      *
      * <p>The removal of an organisation counts for every account that has belonged to it. A removal by another member's

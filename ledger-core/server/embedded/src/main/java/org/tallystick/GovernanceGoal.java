@@ -1,8 +1,10 @@
 package org.tallystick;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -84,12 +86,20 @@ interface GovernanceGoal {
                         .toList()));
     }
 
-    /** Returns the calls of as many cards as fit in a proposal; the next one has the others. */
+    /**
+     * Returns the calls of the next proposal. If not all fit in one, the admissions go first, so that the seats still change at
+     * once, and new governors need not vote for the rest.
+     *
+     * @param byCard the admission of each card, if any, and then its change
+     */
     private static List<Call<?>> oneProposal(List<List<Call<?>>> byCard) {
+        List<Call<?>> all = byCard.stream().flatMap(List::stream).toList();
+        boolean admitsFirst = all.size() >= Proposal.MAX_CALLS && all.size() > byCard.size();
         List<Call<?>> calls = new ArrayList<>();
         for (List<Call<?>> ofCard : byCard) {
-            if (calls.size() + ofCard.size() < Proposal.MAX_CALLS) { // leaves room for the thresholds
-                calls.addAll(ofCard);
+            List<Call<?>> part = admitsFirst ? ofCard.subList(0, ofCard.size() - 1) : ofCard;
+            if (calls.size() + part.size() < Proposal.MAX_CALLS) { // leaves room for the thresholds
+                calls.addAll(part);
             }
         }
         return calls;
@@ -144,7 +154,7 @@ interface GovernanceGoal {
     /** @param missing returns the calls that a configuration still needs */
     private static GovernanceGoal reconfigure(
             Ledger ledger, AccountClient governor, Function<LedgerConfig, List<Call<?>>> missing) {
-        ProposalSubmitter submitter = new ProposalSubmitter(ledger, governor);
+        Map<List<Call<?>>, ProposalSubmitter> submitters = new HashMap<>(); // one for each proposal of the goal
         return () -> {
             LedgerConfig decided =
                     ledger.governance().status().join().orElseThrow().activeConfig(Long.MAX_VALUE);
@@ -153,6 +163,8 @@ interface GovernanceGoal {
                 return ledger.config().epoch() >= decided.epoch();
             } else if (ledger.config().epoch() >= decided.epoch()) { // otherwise another change must take effect first
                 Proposal proposal = ledger.governance().proposal(calls.toArray(Call<?>[]::new));
+                ProposalSubmitter submitter =
+                        submitters.computeIfAbsent(calls, part -> new ProposalSubmitter(ledger, governor));
                 submitter.vote(
                         open -> ProposalSubmitter.isCopy(open, proposal),
                         open -> false,

@@ -69,6 +69,32 @@ class ClosedByDefaultTest {
         return ledger.account(PrivateKey.generate(random));
     }
 
+    @Test
+    void aCustomizersParametersReplaceTheProtocolOnlyIfTheyNameOne() {
+        open(genesis ->
+                genesis.parameters(Parameters.DEFAULT.toBuilder().protocol(2).build()));
+
+        assertThat(ledger.config().parameters().protocol()).isEqualTo(2);
+    }
+
+    @Test
+    void moreOrganisationsThanOneProposalAdmitsBecomeGovernorsAtOnce(@TempDir Path others) {
+        open();
+        Path[] cards = Stream.of("breda", "cuijk", "delft", "emmen", "gouda", "hoorn", "leiden")
+                .map(name -> {
+                    try (Tallystick other =
+                            Tallystick.builder(others.resolve(name)).name(name).open()) {
+                        return other.card();
+                    }
+                })
+                .toArray(Path[]::new);
+
+        ledger.addGovernors(cards).join();
+
+        assertThat(ledger.config().governance().orElseThrow().governors()).hasSize(8);
+        assertThat(ledger.config().governance().orElseThrow().threshold()).isEqualTo(5);
+    }
+
     private static TokenContract.Issue issue(AccountId account) {
         return new TokenContract.Issue("EUR", account, Amount.of(1));
     }

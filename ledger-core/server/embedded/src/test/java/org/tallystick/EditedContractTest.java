@@ -107,6 +107,10 @@ class EditedContractTest {
 
         Contract<?> edited = builds.counter(1, 100);
         assertThatThrownBy(() -> open(false, edited)).hasMessageContaining("set its version to 3");
+        Contract<?> undone = builds.counter(1, 1);
+        assertThatThrownBy(() -> open(false, undone))
+                .hasMessageContaining("set its version to 3")
+                .hasMessageNotContaining("u000a");
     }
 
     @Test

@@ -54,18 +54,21 @@ public final class AccountRemovals {
      */
     public CompletableFuture<Boolean> isRemoved(StateReader state, NodeId node, AccountId account) {
         Optional<Long> number = TABLES.accounts.get(state, account);
-        if (number.isPresent()) {
-            return completedFuture(TABLES.names.get(state, number.get()).isEmpty());
+        if (number.isPresent() && TABLES.names.get(state, number.get()).isEmpty()) {
+            return completedFuture(true);
         }
         long removals = TABLES.removals.get(state, account).orElse(0L);
-        if (removals == 0) {
+        if (removals == 0 || FormerOrganisations.isReadmitted(state, account, removals)) {
+            return completedFuture(false);
+        }
+        Set<Long> others = otherOrganisations(MembersState.directory(state), node);
+        if (number.isPresent() && !others.contains(number.get())) { // the node's own organisation has admitted it again
             return completedFuture(false);
         }
         Bytes subject = TABLES.accounts.stateKey(account);
         if (ActionTracker.wasRecordedByGovernors(state, MembersContract.ACCOUNT_REMOVED, subject)) {
             return completedFuture(true);
         }
-        Set<Long> others = otherOrganisations(MembersState.directory(state), node);
         Predicate<Collection<Long>> counts = former -> !others.containsAll(former);
         Optional<List<Long>> recorded = FormerOrganisations.of(state, account);
         if (recorded.isPresent()) {

@@ -23,13 +23,13 @@ import org.tallystick.model.Bytes;
  */
 final class FormerOrganisations {
     private static final String KIND = "former organisations";
+    private static final String READMISSION = "readmitted by the governors";
 
     private FormerOrganisations() {}
 
     /** Records an account's organisation. Call it before the account's entry or removal count changes. */
     static void record(MembersContract tables, CallContext context, AccountId account) {
-        if (!ProtocolRule.FORMER_ORGANISATIONS.appliesTo(
-                ((SystemContext) context).config().parameters())) {
+        if (!isRecording(context)) {
             return;
         }
         Optional<List<Long>> recorded = of(context, account);
@@ -45,6 +45,31 @@ final class FormerOrganisations {
             numbers.forEach(out::i64);
             context.put(keyOf(account), out.toBytes());
         }
+    }
+
+    /** Records that the governors have admitted an account again after a number of removals. */
+    static void recordReadmission(CallContext context, AccountId account, long removals) {
+        if (isRecording(context)) {
+            context.put(readmissionKey(account), encode(removals));
+        }
+    }
+
+    /** Returns whether the governors have admitted an account since its last removal. */
+    static boolean isReadmitted(StateReader state, AccountId account, long removals) {
+        return state.get(readmissionKey(account)).equals(Optional.of(encode(removals)));
+    }
+
+    private static boolean isRecording(CallContext context) {
+        return ProtocolRule.FORMER_ORGANISATIONS.appliesTo(
+                ((SystemContext) context).config().parameters());
+    }
+
+    private static Bytes readmissionKey(AccountId account) {
+        return ActionTracker.keyOf(READMISSION, account.hash().toBytes());
+    }
+
+    private static Bytes encode(long removals) {
+        return new CanonicalWriter(Long.BYTES).i64(removals).toBytes();
     }
 
     /** Returns the recorded numbers; empty if the account has no entry. */

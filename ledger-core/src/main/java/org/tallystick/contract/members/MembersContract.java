@@ -430,6 +430,9 @@ public final class MembersContract extends RecordContract {
             if (before.organisation().isEmpty()) {
                 FormerOrganisations.record(this, context, account);
             }
+            if (byGovernors(context)) {
+                FormerOrganisations.recordReadmission(context, account, before.removals());
+            }
             // Removal via the organisation is only implied by the entry about to be overwritten, so persist it now.
             removals.put(context, account, before.removals());
         }

@@ -143,8 +143,8 @@ public final class TokenContract extends RecordContract {
      * @param expiresAt the first time at which it cannot be used; after the block's time, unless the amount is zero
      * @param expected what is left of the earlier allowance, expired or not; zero if it is spent or revoked. The call reverts if
      *     that is another amount, so the spender cannot take the old amount just before the change and the new one after it.
-     *     From protocol 3 it is {@linkplain ExpectedAllowanceMissing required} to replace an allowance, and never prevents a
-     *     revocation
+     *     From protocol 3 it is {@linkplain ExpectedAllowanceMissing required} to replace an allowance, but not to revoke
+     *     one
      */
     @Label(in = "en", value = "Allow {spender} to take up to {amount} until {expiresAt}. Asset: {asset}.")
     @Label(
@@ -615,7 +615,7 @@ public final class TokenContract extends RecordContract {
         Optional<Amount> left = call.expected()
                 .map(expected -> allowance(context, key).map(Allowance::amount).orElse(Amount.ZERO));
         boolean wasExpected = left.isPresent() && left.equals(call.expected());
-        if (left.isPresent() && !(hasExpectedRule && call.amount().isZero())) {
+        if (left.isPresent()) {
             require(wasExpected, new AllowanceChanged(call.asset(), left.get()));
         }
         if (((SystemContext) context).decision().isPresent()) {

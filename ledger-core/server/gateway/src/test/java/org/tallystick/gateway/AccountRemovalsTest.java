@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Retention;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersContract.RemoveAccount;
 import org.tallystick.contract.members.MembersContract.RemoveOrganisation;
 import org.tallystick.fixtures.Grants;
@@ -65,7 +66,9 @@ class AccountRemovalsTest {
         members.admitAndRemove(TownMembers.OWN, CLERK);
         assertThat(isRemoved(CLERK)).isTrue();
 
-        members.admitAndRemove(TownMembers.OTHER, CLERK);
+        members.admit(TownMembers.OTHER, CLERK);
+        assertThat(isRemoved(CLERK)).as("another member cannot undo it").isTrue();
+        members.remove(TownMembers.OTHER, CLERK);
         assertThat(isRemoved(CLERK)).as("a later removal does not hide it").isTrue();
 
         members.admit(TownMembers.OWN, CLERK);
@@ -98,7 +101,9 @@ class AccountRemovalsTest {
         members.admitOther();
         assertThat(isRemoved(CLERK)).as("the name alone restores no account").isTrue();
         members.admit(TownMembers.OTHER, CLERK);
-        assertThat(isRemoved(CLERK)).isFalse();
+        assertThat(isRemoved(CLERK)).as("nor does its gatekeeper").isTrue();
+        Town.decide(ledger, new MembersContract.AdmitAccount(TownMembers.OTHER, CLERK));
+        assertThat(isRemoved(CLERK)).isEqualTo(protocol < 3);
         members.remove(TownMembers.OTHER, CLERK);
         assertThat(isRemoved(CLERK)).isTrue();
     }

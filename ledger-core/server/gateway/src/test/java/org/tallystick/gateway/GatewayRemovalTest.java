@@ -83,6 +83,13 @@ class GatewayRemovalTest extends GatewayFixture {
 
         members.admitAndRemove(OWN, READER);
         assertThat(read()).isEqualTo(DENIED);
+
+        members.admit(OTHER, READER);
+        assertThat(read()).as("another member cannot undo it").isEqualTo(DENIED);
+
+        var holder = new AccessContract.Holder(HttpGateway.ROLE, READER, "");
+        Town.decide(ledger, new AccessContract.Grant(holder, AccessContract.Terms.UNLIMITED));
+        assertThat(read()).isEqualTo("200");
     }
 
     @Test
@@ -95,6 +102,8 @@ class GatewayRemovalTest extends GatewayFixture {
 
         Town.decide(ledger, new RemoveAccount(OTHER, READER));
 
+        assertThat(read()).isEqualTo(DENIED);
+        members.admit(OTHER, READER);
         assertThat(read()).isEqualTo(DENIED);
     }
 

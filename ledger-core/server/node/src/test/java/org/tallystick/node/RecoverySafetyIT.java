@@ -27,7 +27,6 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.Retention;
 import org.tallystick.api.TransactionStatus;
-import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.governance.GovernanceContract;
@@ -40,9 +39,9 @@ import org.tallystick.internal.node.CodePolicy;
 import org.tallystick.internal.node.NodeConfig;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.internal.sync.SyncLimits;
-import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Genesis;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Receipt;
 import org.tallystick.node.cluster.LocalCluster;
@@ -152,10 +151,8 @@ class RecoverySafetyIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void validatorsThatAreOutvotedInTurnKeepReceiptsAndKeyHistory(boolean hasDefaultRetention) {
-        AccountRecord keys = new AccountRecord(List.of(key.publicKey()), 1, List.of());
         cluster = ledger().genesis(genesis -> genesis.contract(UncheckedContract.ID, 1))
-                .genesis(genesis ->
-                        genesis.account(AccountCodec.idOf(key.publicKey()), keys)) // these nodes admit nobody
+                .genesis(Genesis.Builder::openNetwork) // these nodes have no gatekeeper
                 .create();
         for (int i = 0; i < 4; i++) {
             uncheckedNodes.add(openUnchecked(i, hasDefaultRetention ? Retention.ALL_BLOCKS : SEVEN_YEARS));

@@ -90,7 +90,7 @@ class AllowanceUpgradeTest {
         releaseNextTreasury();
 
         assertThat(nested(40, null)).isEqualTo(MISSING);
-        assertThat(List.of(nested(40, 50L), nested(0, 100L))).containsOnly(OK);
+        assertThat(List.of(nested(40, 50L), nested(0, null))).containsOnly(OK);
     }
 
     @Test

@@ -62,10 +62,13 @@ class ExpectedAllowanceTest {
     }
 
     @Test
-    void aRevocationSucceedsWithAStaleExpectation() throws ContractRevert {
+    void aRevocationNeedsNoExpectationButChecksOneThatIsGiven() throws ContractRevert {
         take(alice, 30);
 
-        harness.call(alice, replace(100, 0));
+        assertReverts(
+                new AllowanceChanged(euro, Amount.of(70)),
+                () -> harness.call(alice, CallBatch.of(replace(100, 0), replace(0, 50))));
+        harness.call(alice, approve(0));
 
         assertThat(allowance()).isEmpty();
         assertNeedsExpected(0, () -> harness.call(alice, approve(50)));

@@ -37,6 +37,7 @@ import org.tallystick.contract.store.StoreRecords;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.Receipt;
@@ -51,19 +52,31 @@ class IdempotencyKeysTest {
     private static final Bytes NONCE = Bytes.wrap(new byte[StoreRecords.NONCE_SIZE]);
     private static final Duration LIFETIME = Duration.ofDays(7);
 
-    private final ContractTestHarness harness = new ContractTestHarness();
+    private ContractTestHarness harness = new ContractTestHarness();
+    private Hash chain = ContractTestHarness.CHAIN;
     private final AccountId alice = harness.account("alice");
     private final Map<AccountId, Long> sequences = new HashMap<>();
 
     private Receipt send(AccountId sender, String key, Call<?> call) {
         ContractCodec codec = LOG.types().contains(call.getClass()) ? LOG : KV;
-        Transaction body = Transaction.builder(ContractTestHarness.CHAIN, sender)
+        Transaction body = Transaction.builder(chain, sender)
                 .laneAndSequence(1, sequences.merge(sender, 1L, Long::sum) - 1)
                 .validUntil(harness.now().plusSeconds(60))
                 .call(codec.id(), codec.encode(call))
                 .idempotencyKey(key)
                 .build();
         return harness.executeForOutcome(TransactionCodec.sign(body, List.of(harness.signer(sender))));
+    }
+
+    /** Keys expire only below protocol 3. */
+    private void useProtocol2() {
+        Genesis genesis = new SoloLedger()
+                .contract(new LogContract())
+                .parameters(Parameters.DEFAULT.toBuilder().protocol(2).build())
+                .genesis();
+        chain = GenesisCodec.chainId(genesis);
+        harness = new ContractTestHarness(genesis);
+        harness.account("alice");
     }
 
     private long append(String key, String text) throws Exception {
@@ -141,6 +154,7 @@ class IdempotencyKeysTest {
 
     @Test
     void aKeyExpiresByBlockTimeAndItsSecondUseGetsAWholeLifetime() throws Exception {
+        useProtocol2();
         append("key", "x");
         harness.advance(LIFETIME.minusMinutes(1));
         assertThat(append("key", "x")).isZero();
@@ -237,6 +251,7 @@ class IdempotencyKeysTest {
 
     @Test
     void loneAndBatchedWritesAgreeWithAModelWhileKeysExpire() throws Exception {
+        useProtocol2();
         record Use(long index, long expiry) {}
         long seed = 88;
         SplittableRandom random = new SplittableRandom(seed);

@@ -215,6 +215,7 @@ class WriteQueuesTest {
     @Test
     void aBatchedWriteFailsWithTheReasonThatItWouldHaveAlone() throws Exception {
         harness.call(alice, new KeyValueContract.SetOpen("s", true));
+        harness.call(harness.account("bob"), new KeyValueContract.AcceptOwner("s", alice));
         harness.call(harness.account("bob"), new KeyValueContract.Put("s", "bobs", "v"));
         List<CompletableFuture<?>> writes = new ArrayList<>();
         for (Call<?> call : List.of(

@@ -80,6 +80,7 @@ class PollCostsTest {
     }
 
     private static void limit(ContractTestHarness harness, Parameters.Builder limits) throws ContractRevert {
-        harness.decide(new Change.SetParameters(limits.build()));
+        harness.decide(new Change.SetParameters(
+                limits.protocol(Parameters.MAX_PROTOCOL).build()));
     }
 }

@@ -18,10 +18,12 @@ public final class DefaultLedger {
      */
     public static Genesis build(Genesis.Builder builder) {
         Parameters given = builder.build().parameters();
-        // Genesis.Builder.protocol overrides the parameters, so an explicit choice stays.
-        Genesis asked = builder.parameters(
-                        given.toBuilder().protocol(Parameters.MAX_PROTOCOL).build())
-                .build();
+        if (given.protocol() == Parameters.DEFAULT.protocol()) {
+            // Genesis.Builder.protocol overrides the parameters, so an explicit choice of this one stays.
+            builder.parameters(
+                    given.toBuilder().protocol(Parameters.MAX_PROTOCOL).build());
+        }
+        Genesis asked = builder.build();
         boolean getsMembers = !asked.openNetwork()
                 && asked.governance().isPresent()
                 && ProtocolRule.OWN_GATEKEEPERS.appliesTo(asked.parameters());

@@ -1,6 +1,7 @@
 package org.tallystick.gateway.internal.access;
 
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.QueryResult;
@@ -46,8 +47,16 @@ final class ReaderPermissions {
         boolean isNamed = local.accounts().contains(account);
         Optional<ScopedRole> role = isNamed ? Optional.empty() : readingRole(account, scope);
         boolean mayRead = isNamed || role.isPresent();
-        if (mayRead && organisation.isEmpty() && isRemoved(account)) {
-            return new AccessDecision(account, false, Optional.empty());
+        if (mayRead && isRemoved(account)) {
+            // Another member can admit it again. A member's role was granted after that; the list and a guest's role
+            // may be older.
+            role = readingRoles(account, scope)
+                    .filter(held ->
+                            organisation.isPresent() && sponsorOf(account, held).isEmpty())
+                    .findFirst();
+            if (role.isEmpty()) {
+                return new AccessDecision(account, false, Optional.empty());
+            }
         }
         return new AccessDecision(account, mayRead, payerOf(account, organisation, role));
     }
@@ -71,12 +80,15 @@ final class ReaderPermissions {
     }
 
     private Optional<ScopedRole> readingRole(AccountId account, AccessScope scope) {
+        return readingRoles(account, scope).findFirst();
+    }
+
+    private Stream<ScopedRole> readingRoles(AccountId account, AccessScope scope) {
         ScopedRole reader =
                 new ScopedRole(AccessScope.READER_ROLE, scope.grantable().path());
-        return Stream.concat(Stream.of(reader), local.rolesFor(scope))
-                .filter(role -> hasRole(account, role))
-                .findFirst()
-                .or(() -> localReaderRole(scope).filter(role -> hasRole(account, role)));
+        return Stream.of(Stream.of(reader), local.rolesFor(scope), localReaderRole(scope).stream())
+                .flatMap(Function.identity())
+                .filter(role -> hasRole(account, role));
     }
 
     private Optional<ScopedRole> localReaderRole(AccessScope scope) {
@@ -115,9 +127,11 @@ final class ReaderPermissions {
      * fair share.
      */
     private String groupOfGuest(AccountId guest, ScopedRole role) {
-        Optional<AccountId> sponsor =
-                ledger.state().queryBlocking(new AccessContract.SponsorOf(roleQuery(guest, role)));
-        return sponsor.flatMap(this::organisationOf).orElse(GUESTS_OF_GOVERNORS);
+        return sponsorOf(guest, role).flatMap(this::organisationOf).orElse(GUESTS_OF_GOVERNORS);
+    }
+
+    private Optional<AccountId> sponsorOf(AccountId account, ScopedRole role) {
+        return ledger.state().queryBlocking(new AccessContract.SponsorOf(roleQuery(account, role)));
     }
 
     boolean hasOrganisations() {

@@ -72,7 +72,7 @@ public final class ChangedContracts {
             comparison
                     .activeCode(contract.id().name())
                     .filter(active -> claimsVersionOf(contract, active))
-                    .flatMap(active -> describeChange(contract, active.version(), remedies))
+                    .flatMap(active -> describeChange(contract, active, remedies))
                     .ifPresent(lines::add);
         }
         if (!lines.isEmpty()) {
@@ -99,14 +99,15 @@ public final class ChangedContracts {
                 || (contract.version() < active.version() && VersionRewriter.isRewritten(active));
     }
 
-    private Optional<String> describeChange(Contract<?> contract, int active, Remedies remedies) {
+    private Optional<String> describeChange(Contract<?> contract, ContractCode activeCode, Remedies remedies) {
+        int active = activeCode.version();
         String finding = "The contract " + contract.getClass().getSimpleName() + " differs from version " + active
                 + ", which the ledger runs. To release it, ";
         String steps = "set its version to " + (active + 1) + ", " + remedies.release() + ".";
         try {
             return ContractRefs.of(contract)
                     .code()
-                    .filter(code -> !comparison.wasReleased(code) && !comparison.isActive(code))
+                    .filter(code -> !comparison.isActive(code))
                     .map(code -> finding + steps);
         } catch (IllegalArgumentException e) {
             return Optional.of(finding + "fix the following, " + steps + " "
