@@ -135,10 +135,11 @@ class SeveralCallsTest {
 
         assertThat(run(issue + "logg", Exit.USAGE)).contains("to: the ledger has no contract logg");
         assertThat(run(balance + "token", Exit.USAGE)).contains("64 hexadecimal digits, contract:NAME");
-        run(issue + "token", Exit.OK);
+        assertThat(run(issue + "token", Exit.REJECTED)).contains("contract:token", "cannot spend");
+        run(issue + "governance", Exit.OK);
 
-        assertThat(run(balance + TokenContract.ID.account(), Exit.OK)).contains("3 NOK");
-        assertThat(run(balance + "contract:token", Exit.OK)).contains("3 NOK");
+        assertThat(run(balance + GovernanceContract.ACCOUNT, Exit.OK)).contains("3 NOK");
+        assertThat(run(balance + "contract:governance", Exit.OK)).contains("3 NOK");
     }
 
     @Test
