@@ -72,7 +72,9 @@ public class HostileContract extends RecordContract {
             return switch (op) {
                 case TRANSFER -> new TokenContract.Transfer(asset, to, amount);
                 case TRANSFER_FROM -> new TokenContract.TransferFrom(asset, from, to, amount);
-                case APPROVE -> new TokenContract.Approve(asset, to, amount, time);
+                case APPROVE -> // the number is the expected allowance, or negative for none
+                    new TokenContract.Approve(
+                            asset, to, amount, time, number < 0 ? Optional.empty() : Optional.of(Amount.of(number)));
                 case REVOKE_ALL -> new TokenContract.RevokeAllowances();
                 case BURN -> new TokenContract.Burn(asset, amount);
                 case APPROVE_ITEM -> new ItemRegistry.Approve(number, Optional.of(to));

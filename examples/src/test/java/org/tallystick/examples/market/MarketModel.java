@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +75,7 @@ final class MarketModel {
     final Map<Pause, Instant> pauses = new HashMap<>();
     long supply;
     private final Map<Long, AccountId> itemSpenders = new HashMap<>();
+    private final Set<Grant> used = new HashSet<>();
     private long lastTrade;
     private long lastLot;
 
@@ -81,6 +83,7 @@ final class MarketModel {
     final List<Payment> payments = new ArrayList<>();
     final Set<Case> attacks = EnumSet.noneOf(Case.class);
     final Set<Case> settlements = EnumSet.noneOf(Case.class);
+    private final Set<Grant> granted = new HashSet<>();
     private final List<ContractId> path = new ArrayList<>();
     private AccountId signer;
     private Instant now;
@@ -94,6 +97,7 @@ final class MarketModel {
         copy.lots.putAll(lots);
         copy.pauses.putAll(pauses);
         copy.itemSpenders.putAll(itemSpenders);
+        copy.used.addAll(used);
         copy.supply = supply;
         copy.lastTrade = lastTrade;
         copy.lastLot = lastLot;
@@ -134,7 +138,7 @@ final class MarketModel {
         switch (step.op()) {
             case TRANSFER -> transfer(actor, step.to(), amount);
             case TRANSFER_FROM -> transferFrom(actor, step.from(), step.to(), amount);
-            case APPROVE -> enter(TOKEN, "Approve", () -> approve(new Grant(actor, step.to()), amount, step.time()));
+            case APPROVE -> enter(TOKEN, "Approve", () -> approve(new Grant(actor, step.to()), amount, step));
             case REVOKE_ALL ->
                 enter(
                         TOKEN,
@@ -180,12 +184,25 @@ final class MarketModel {
 
     // The token
 
-    private void approve(Grant grant, long amount, Instant expiresAt) {
+    long leftOf(Grant grant) {
+        return allowances.containsKey(grant) ? allowances.get(grant).left() : 0;
+    }
+
+    private void approve(Grant grant, long amount, Step step) {
+        boolean hasExpected = step.number() >= 0;
+        require(!hasExpected || step.number() == leftOf(grant), "AllowanceChanged");
         if (amount == 0) {
             allowances.remove(grant);
         } else {
-            require(now.isBefore(expiresAt), "AllowanceExpired");
-            allowances.put(grant, new Allowance(amount, amount, expiresAt));
+            require(now.isBefore(step.time()), "AllowanceExpired");
+            boolean isActive =
+                    leftOf(grant) > 0 && now.isBefore(allowances.get(grant).expiresAt());
+            require(hasExpected || (!isActive && !used.contains(grant)), "ExpectedAllowanceMissing");
+            allowances.put(grant, new Allowance(amount, amount, step.time()));
+            granted.add(grant);
+        }
+        if (hasExpected) {
+            used.remove(grant);
         }
     }
 
@@ -210,6 +227,11 @@ final class MarketModel {
             require(amount <= allowance.granted(), "InsufficientAllowance");
             repel(amount > allowance.left(), Case.SPENT_ALLOWANCE, "InsufficientAllowance");
             allowances.put(grant, new Allowance(allowance.granted(), allowance.left() - amount, allowance.expiresAt()));
+            if (leftOf(grant) == 0 && granted.contains(grant)) {
+                used.remove(grant);
+            } else {
+                used.add(grant);
+            }
             debit(owner, amount);
             credit(new Payment(owner, to, amount));
         });

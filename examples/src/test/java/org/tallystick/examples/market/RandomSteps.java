@@ -63,7 +63,12 @@ final class RandomSteps {
         long amount = 1 + random.nextInt(20);
         switch (random.nextInt(15)) {
             case 0, 1 -> {
-                usually(step(Op.APPROVE, 0, trader, ESCROW.account(), amount + random.nextInt(10)));
+                usually(step(
+                        Op.APPROVE,
+                        expected(trader, ESCROW.account()),
+                        trader,
+                        ESCROW.account(),
+                        amount + random.nextInt(10)));
                 steps.add(step(Op.BUY, item, traders.contains(owner) ? owner : other, trader, amount));
             }
             case 2, 3, 4 -> {
@@ -86,13 +91,18 @@ final class RandomSteps {
                 Deal lot = model.lots.get(number);
                 if (lot != null && now.isBefore(lot.end()) != oneIn(8)) {
                     long bid = Math.max(1, lot.minimum() - 1 + random.nextInt(6));
-                    usually(step(Op.APPROVE, 0, trader, AUCTION.account(), bid + random.nextInt(10)));
+                    usually(step(
+                            Op.APPROVE,
+                            expected(trader, AUCTION.account()),
+                            trader,
+                            AUCTION.account(),
+                            bid + random.nextInt(10)));
                     steps.add(step(Op.BID, number, trader, other, bid));
                 } else {
                     steps.add(step(Op.CLOSE, number, trader, other, amount));
                 }
             }
-            case 9 -> steps.add(step(Op.APPROVE, 0, trader, other, oneIn(5) ? 0 : 10 + amount));
+            case 9 -> steps.add(step(Op.APPROVE, expected(trader, other), trader, other, oneIn(5) ? 0 : 10 + amount));
             case 10, 11, 12 -> {
                 Grant grant = anyGrant();
                 do {
@@ -131,7 +141,7 @@ final class RandomSteps {
                         .map(index -> step(Op.FORWARD, index, signer, thief, 1))
                         .toList());
         if (oneIn(6)) { // in one batch with the call
-            steps.add(0, step(Op.APPROVE, 0, signer, thief, 15));
+            steps.add(0, step(Op.APPROVE, expected(signer, thief), signer, thief, 15));
         }
     }
 
@@ -181,6 +191,12 @@ final class RandomSteps {
         return recent.isEmpty() || oneIn(8)
                 ? new Grant(any(List.of(ESCROW.account(), AUCTION.account())), any(traders))
                 : any(recent);
+    }
+
+    /** Usually what is left of an allowance; sometimes none, or a stale amount. */
+    private long expected(AccountId owner, AccountId spender) {
+        long left = model.leftOf(new MarketModel.Grant(owner, spender));
+        return oneIn(8) ? random.nextInt(3) - 1 : left;
     }
 
     private boolean oneIn(int cases) {
