@@ -92,7 +92,7 @@ train() {
     node=$!
     {
         env -i "$home/tallystick" status --wait --timeout 300 &&
-            env -i "$home/tallystick" call token Issue symbol=EUR "to=$(printf %064d 1)" amount=1
+            env -i "$home/tallystick" call token Issue symbol=EUR "to=$(printf %064d 1)" amount=1 --new-account
     } >answers 2>&1 || fail "The installed CLI does not run: $(cat log answers)"
     kill "$node"
     wait "$node" || true

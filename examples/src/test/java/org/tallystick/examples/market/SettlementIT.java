@@ -31,6 +31,7 @@ import org.tallystick.api.RevertedException;
 import org.tallystick.client.RemoteLedger;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.token.TokenContract;
@@ -68,6 +69,18 @@ class SettlementIT {
                 .contract(new Auction())
                 .create();
         connect(Duration.ZERO);
+        AccountClient gatekeeper = cluster.node(0).account(cluster.governorKey(0));
+        String organisation = cluster.node(0)
+                .query(new MembersContract.OrganisationOf(gatekeeper.id()))
+                .join()
+                .orElseThrow();
+        for (String name : List.of("bank", "seller", "buyer", "rival")) {
+            AccountId account = ledger.account(cluster.accountKey(name)).id();
+            gatekeeper
+                    .call(new MembersContract.AdmitAccount(organisation, account))
+                    .join();
+        }
+        cluster.awaitSameHead();
         AccountClient bank = ledger.account(cluster.accountKey("bank"));
 
         asset = bank.call(new TokenContract.CreateAsset("EUR", 2, Optional.empty()))

@@ -63,6 +63,7 @@ export async function isBuiltInSchema(contract, schema) {
  * @returns {Promise<Schema>}
  */
 export async function withKnownLabels(contract, schema) {
-  const isKnown = LABEL_HASHES.get(`${contract}-${schema.version}`) === (await sha256(utf8(JSON.stringify(schema.labels))));
+  const isKnown =
+    LABEL_HASHES.get(`${contract}-${schema.version}`) === (await sha256(utf8(JSON.stringify(schema.labels))));
   return isKnown ? schema : { ...schema, labels: {} };
 }
