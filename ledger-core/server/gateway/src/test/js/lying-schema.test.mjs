@@ -18,7 +18,13 @@ class Node {
 
   setAttribute() {}
 
+  addEventListener() {}
+
   scrollIntoView() {}
+
+  get childNodes() {
+    return this.children;
+  }
 
   hasChildNodes() {
     return this.children.length > 0;

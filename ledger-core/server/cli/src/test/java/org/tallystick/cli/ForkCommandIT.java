@@ -73,13 +73,13 @@ class ForkCommandIT {
                 .contract(new Notebook())
                 .create()
                 .startAll()) {
-            write(cluster, "first", 2);
+            write(cluster, "first", 1); // block 1 admits the author
             cluster.awaitSameHead(0, 1);
             run(cluster.node(1), "checkpoint first.checkpoint", 0);
             cluster.stopAll();
             AtomicFiles.deleteTree(cluster.directory(0).resolve("watermarks"));
             Ledger validator = startEmpty(cluster, 0);
-            write(cluster, "second", secondHeight);
+            write(cluster, "second", secondHeight - 1);
 
             Ledger observer = cluster.start(1);
 

@@ -35,7 +35,10 @@ class OperatorErrorsIT extends Terminal {
         fails("call counter Add time=3", Exit.USAGE, "times is missing; write Add times=LONG");
         fails("call access SetAdminRole role=x admin=y", Exit.REJECTED, "requires a governance proposal");
         String nonMember = member("account", "a", "keys --new other.p12 --export other.pem");
-        fails("call counter Add times=1 --key other.p12", Exit.REJECTED, "not admitted");
+        String removed = member("account", "a", "keys --new removed.p12");
+        ok("a", "admit " + removed);
+        ok("a", "admit " + removed + " --revoke");
+        fails("call counter Add times=1 --key removed.p12", Exit.REJECTED, "not admitted");
         assertThat(ok(
                         "a",
                         "propose call access GrantToGuest holder.role=reader holder.scope= terms.upTo=0 holder.account="
