@@ -37,6 +37,7 @@ import org.tallystick.anchor.server.AnchorRoutes;
 import org.tallystick.anchor.service.AnchorService;
 import org.tallystick.anchor.witness.FakeTimeStampAuthority;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Receipt;
@@ -88,7 +89,8 @@ class AnchorCommandsIT {
                         "prove --anchor none.proof " + promise.transactionId().toHex(),
                         Exit.NOT_READY))
                 .contains("anchor add later");
-        cluster.decide(anchors.mandate());
+        cluster.decide(
+                new MembersContract.AdmitAccount(cluster.validator(0).name(), anchors.account()), anchors.mandate());
         anchorUpTo(promise.height());
         inNode(0, "prove --anchor kept.proof " + promise.transactionId().toHex(), Exit.OK);
     }
@@ -261,7 +263,8 @@ class AnchorCommandsIT {
         while (cluster.node(0).head().height() < older.size()) {
             write((int) cluster.node(0).head().height() + 1, "filler");
         }
-        cluster.decide(anchors.mandate());
+        cluster.decide(
+                new MembersContract.AdmitAccount(cluster.validator(0).name(), anchors.account()), anchors.mandate());
         anchorUpTo(older.size());
         inNode(0, "prove --anchor forged.proof " + forged.transactionId().toHex(), Exit.OK);
         Files.write(

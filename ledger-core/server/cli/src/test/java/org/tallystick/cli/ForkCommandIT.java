@@ -21,6 +21,7 @@ import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.consensus.registry.EngineRegistry;
+import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.chain.DivergenceStore;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.node.NodeSettings;
@@ -50,9 +51,12 @@ class ForkCommandIT {
     }
 
     private static void write(LocalCluster cluster, String text, int pages) {
+        // A governor is a member from the start, so no block is needed to admit it.
+        PrivateKey author =
+                cluster.genesis().governance().isPresent() ? cluster.governorKey(0) : cluster.accountKey("author");
         for (int page = 0; page < pages; page++) {
             cluster.node(0)
-                    .account(cluster.accountKey("author"))
+                    .account(author)
                     .callForOutcome(new Notebook.WritePage(page, text))
                     .join()
                     .receiptOrThrow();
@@ -73,13 +77,13 @@ class ForkCommandIT {
                 .contract(new Notebook())
                 .create()
                 .startAll()) {
-            write(cluster, "first", 1); // block 1 admits the author
+            write(cluster, "first", 2);
             cluster.awaitSameHead(0, 1);
             run(cluster.node(1), "checkpoint first.checkpoint", 0);
             cluster.stopAll();
             AtomicFiles.deleteTree(cluster.directory(0).resolve("watermarks"));
             Ledger validator = startEmpty(cluster, 0);
-            write(cluster, "second", secondHeight - 1);
+            write(cluster, "second", secondHeight);
 
             Ledger observer = cluster.start(1);
 

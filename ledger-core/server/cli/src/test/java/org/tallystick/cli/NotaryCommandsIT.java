@@ -33,6 +33,7 @@ import org.tallystick.api.Retention;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.model.Hash;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
@@ -120,7 +121,10 @@ class NotaryCommandsIT {
         assertThat(type(CHECK + "lease.txt.notary --files lease.txt --authority roots.pem", 5))
                 .contains("NO witness");
 
-        cluster.decideThrough(second, anchors.mandate());
+        cluster.decideThrough(
+                second,
+                new MembersContract.AdmitAccount(cluster.validator(0).name(), anchors.account()),
+                anchors.mandate());
         anchors.anchorNow();
         replaceTheValidator(second);
         pruneAllBlocksSoFar(second);

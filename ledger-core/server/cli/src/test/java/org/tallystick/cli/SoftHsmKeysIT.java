@@ -65,7 +65,12 @@ class SoftHsmKeysIT extends Terminal {
     private static void assertOnlyTheNodeKeyIsOnDisk(Path home) throws Exception {
         assertThat(home.toFile().list())
                 .containsExactlyInAnyOrder(
-                        "card.json", "node.p12", "node.p12.ledgers", "passphrase", "tallystick.properties");
+                        ".gitignore",
+                        "card.json",
+                        "node.p12",
+                        "node.p12.ledgers",
+                        "passphrase",
+                        "tallystick.properties");
         char[] passphrase = Files.readString(home.resolve("passphrase")).toCharArray();
         assertThat(KeyFile.openAll(home.resolve("node.p12"), passphrase)).containsOnlyKeys("node");
     }
