@@ -230,13 +230,13 @@ final class CommandSyntax {
             FieldType type = kind.apply(schema).get(args.get(1));
             if (type == null) {
                 problems.add(args.get(0) + " has no " + args.get(1));
-            } else if (type instanceof RecordType && (isComplete || args.size() > 2)) {
+            } else if (type instanceof RecordType record && (isComplete || args.size() > 2)) {
                 List<String> given = new ArrayList<>();
                 args.subList(2, args.size()).forEach(arg -> given.add("." + arg.split("=", -1)[0]));
                 if (args.get(0).equals("token") && args.get(1).equals("Transfer") && !given.contains(".memo")) {
                     given.add(".memo"); // it may be omitted
                 }
-                CallDefaults.of(schema.contract(), (RecordType) type).keySet().stream()
+                CallDefaults.of(schema.contract(), record).keySet().stream()
                         .map("."::concat)
                         .filter(path -> !given.contains(path))
                         .forEach(given::add);
