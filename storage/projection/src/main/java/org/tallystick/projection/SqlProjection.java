@@ -292,7 +292,7 @@ public final class SqlProjection implements Projection {
                 new LogContract(2),
                 new MembersContract(),
                 new RegistryContract(),
-                new TokenContract());
+                new TokenContract(2));
         List<SchemaDecoder> schemas = Stream.<Contract<?>>concat(builtIn, contracts.stream())
                 .flatMap(contract -> contract.asRecords().stream())
                 .sorted(Comparator.comparingInt(RecordContract::version))
