@@ -158,8 +158,8 @@
     <zxing.version>3.5.4</zxing.version>
     <slf4j.version>2.0.20</slf4j.version>
 
-    <!-- The oldest versions that an application may bring instead; HostEnvironment names them, HostEnvironmentIT uses them. -->
-    <oldest.netty.version>4.1.138.Final</oldest.netty.version>
+    <!-- The oldest versions that an application may bring instead; HostLibrary names them, HostEnvironmentIT uses them. -->
+    <oldest.netty.version>4.1.108.Final</oldest.netty.version>
     <oldest.protobuf.version>3.25.5</oldest.protobuf.version>
 
     <!-- test libraries -->

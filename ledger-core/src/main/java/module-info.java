@@ -115,7 +115,16 @@ module org.tallystick.core {
             org.tallystick.ballot,
             org.tallystick.signers;
     exports org.tallystick.internal.lifecycle to
-            org.tallystick.cli;
+            org.tallystick.anchor,
+            org.tallystick.ballot,
+            org.tallystick.cli,
+            org.tallystick.client,
+            org.tallystick.gateway,
+            org.tallystick.node,
+            org.tallystick.p2p,
+            org.tallystick.projection,
+            org.tallystick.spring,
+            org.tallystick.storage;
     exports org.tallystick.internal.mempool to
             org.tallystick.client,
             org.tallystick.gateway,

@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.tallystick.internal.lifecycle.HostLibrary;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.Network;
@@ -43,6 +44,7 @@ public final class NettyTransport implements Transport {
     /** Listens on an address; it is resolved when the transport is opened. */
     public static NettyTransport listen(InetSocketAddress address) {
         Objects.requireNonNull(address, "address");
+        HostLibrary.NETTY.require();
         return new NettyTransport(new Settings(
                 address,
                 Optional.empty(),

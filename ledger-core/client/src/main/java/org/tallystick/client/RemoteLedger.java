@@ -45,6 +45,7 @@ import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.lifecycle.HostLibrary;
 import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.internal.remote.DiscoveredCodecs;
 import org.tallystick.internal.remote.PositionToken;
@@ -106,6 +107,7 @@ public final class RemoteLedger implements LedgerClient {
 
     /** Returns a builder for the ledger with a chain id. Get the id from the ledger's operator, not from a gateway. */
     public static Builder builder(Hash chainId) {
+        HostLibrary.BOUNCY_CASTLE.require();
         return new Builder(Objects.requireNonNull(chainId, "chainId"));
     }
 

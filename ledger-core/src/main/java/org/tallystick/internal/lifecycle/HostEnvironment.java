@@ -1,6 +1,5 @@
 package org.tallystick.internal.lifecycle;
 
-import java.net.URL;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,12 +10,12 @@ import org.tallystick.model.LedgerException;
 /** Diagnoses missing Java runtime modules and class path dependencies, with a one-sentence remedy. */
 public final class HostEnvironment {
     private static final int MAX_CAUSES = 16;
-    private static final List<Library> LIBRARIES = List.of(
-            new Library("io/netty/", "util/Version", "Netty 4.1.138", "netty.version"),
-            new Library("com/google/protobuf/", "ByteString", "protobuf-java 3.25.5", "protobuf-java.version"),
-            new Library("org/bouncycastle/", "util/Arrays", "BouncyCastle 1.86", "bouncycastle.version"),
-            new Library("org/objectweb/asm/", "ClassReader", "ASM 9.1", "asm.version"),
-            new Library("org/rocksdb/", "RocksDB", "RocksDB 11.8.1", "rocksdb.version"));
+    private static final Map<String, HostLibrary> LIBRARIES_BY_PACKAGE = Map.of(
+            "io/netty/", HostLibrary.NETTY,
+            "com/google/protobuf/", HostLibrary.PROTOBUF,
+            "org/bouncycastle/", HostLibrary.BOUNCY_CASTLE,
+            "org/objectweb/asm/", HostLibrary.ASM,
+            "org/rocksdb/", HostLibrary.ROCKSDB);
 
     /** The JDK modules in this module's descriptor. On the class path, the JVM would miss one only at its first use. */
     private static final List<String> REQUIRED_MODULES = List.of("java.logging", "java.management");
@@ -40,8 +39,15 @@ public final class HostEnvironment {
         return "the Java runtime lacks the module " + module + ": add it to the --add-modules of jlink, or of java";
     }
 
-    /** Opens a component; throws {@link LedgerException} if a dependency is missing. */
+    /** Throws {@link LedgerException} if a library that every node uses has an unsupported version. */
+    public static void requireLibraries() {
+        List.of(HostLibrary.ASM, HostLibrary.BOUNCY_CASTLE, HostLibrary.PROTOBUF)
+                .forEach(HostLibrary::require);
+    }
+
+    /** Opens a component; throws {@link LedgerException} if a dependency is missing or unsupported. */
     public static <T> T open(Supplier<T> opening) {
+        requireLibraries();
         List.of(JdkProvider.values()).forEach(JdkProvider::get);
         return explaining(opening);
     }
@@ -83,12 +89,9 @@ public final class HostEnvironment {
     }
 
     private static String missingClassMessage(String error) {
-        for (Library library : LIBRARIES) {
-            if (error.replace('.', '/').contains(library.packages)) {
-                URL found =
-                        HostEnvironment.class.getClassLoader().getResource(library.packages + library.probe + ".class");
-                return library.needed + " or later is needed, and the class path has " + found
-                        + ": set the Maven property " + library.property + " (" + error + ")";
+        for (Map.Entry<String, HostLibrary> library : LIBRARIES_BY_PACKAGE.entrySet()) {
+            if (error.replace('.', '/').contains(library.getKey())) {
+                return library.getValue().explain(error);
             }
         }
         for (Map.Entry<String, String> module : MODULES_BY_PACKAGE.entrySet()) {
@@ -98,7 +101,4 @@ public final class HostEnvironment {
         }
         return "the class path or the Java runtime lacks a class: " + error;
     }
-
-    /** A dependency whose version applications may override; the probe is a class present in every version. */
-    private record Library(String packages, String probe, String needed, String property) {}
 }

@@ -10,16 +10,16 @@ import org.tallystick.model.LedgerException;
 
 class HostEnvironmentExplainedTest {
     @Test
-    void aMissingClassIsReportedWithTheVersionFoundAndThePropertyToSet() {
+    void aMissingClassIsReportedWithTheVersionFoundAndTheOneToSelect() {
         Error missing = new NoClassDefFoundError("org/bouncycastle/Newer");
         missing.initCause(new ClassNotFoundException("org.bouncycastle.Newer"));
         assertThatThrownBy(() -> HostEnvironment.open(() -> {
                     throw new IllegalStateException("on the way", missing);
                 }))
                 .isInstanceOf(LedgerException.class)
-                .hasMessageContaining("BouncyCastle 1.86 or later is needed")
+                .hasMessageContaining("Bouncy Castle")
                 .hasMessageContaining("bcprov-jdk18on-1.86.jar")
-                .hasMessageContaining("set the Maven property bouncycastle.version");
+                .hasMessageContaining("import org.bouncycastle:bc-jdk18on-bom:1.86");
     }
 
     @Test
@@ -40,6 +40,6 @@ class HostEnvironmentExplainedTest {
                 .matches(failure -> failure.cause() == Cause.INTERNAL_ERROR)
                 .extracting(Finding::text)
                 .asString()
-                .contains("Netty 4.1.138 or later is needed");
+                .contains("Netty", "needs 4.1.108 or later");
     }
 }

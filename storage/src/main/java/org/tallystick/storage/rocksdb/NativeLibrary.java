@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 import org.rocksdb.util.Environment;
+import org.tallystick.internal.lifecycle.HostLibrary;
 import org.tallystick.spi.storage.StorageException;
 
 /**
@@ -20,7 +21,15 @@ import org.tallystick.spi.storage.StorageException;
 final class NativeLibrary {
     private NativeLibrary() {}
 
+    /** Loads the library, and refuses an unsupported version. */
     static void load() {
+        HostLibrary.ROCKSDB.require(); // the oldest versions cannot report their own
+        loadOnce();
+        RocksDB.Version loaded = RocksDB.rocksdbVersion();
+        HostLibrary.ROCKSDB.require(loaded.getMajor() + "." + loaded.getMinor() + "." + loaded.getPatch());
+    }
+
+    private static void loadOnce() {
         if (RocksDB.rocksdbVersion() != null) {
             return; // it is loaded
         }

@@ -194,6 +194,7 @@ public final class RocksDbStorage implements Storage {
     }
 
     private LedgerStore open(Format expected, boolean isForPruning) {
+        NativeLibrary.load();
         try {
             DirectoryLock lock = Interrupts.shield(() -> {
                 if (marker.isPresent() && !hasDatabase()) {

@@ -19,6 +19,9 @@ final class RocksDbTuning {
     private static final double BLOOM_BITS_PER_KEY = 10;
     private static final int FILES_TO_MERGE = 16;
 
+    /** Fixed, so that every supported version of RocksDB reads what a newer one has written. */
+    private static final int TABLE_FORMAT = 7;
+
     /**
      * By default the release of a snapshot makes RocksDB rewrite the bottommost files. So a read rewrites old blocks, and one
      * corrupt block among them stops all writes, also those of its repair. This delay, the longest possible, leaves the files to
@@ -82,6 +85,7 @@ final class RocksDbTuning {
 
     ColumnFamilyOptions column(ColumnFamily column) {
         BlockBasedTableConfig table = new BlockBasedTableConfig()
+                .setFormatVersion(TABLE_FORMAT)
                 .setBlockCache(cache)
                 .setBlockSize(isReadAtRandom(column) ? 4 << 10 : 8 << 10)
                 // An unpartitioned index or filter takes hundreds of kilobytes, and one cache miss reads all of it.

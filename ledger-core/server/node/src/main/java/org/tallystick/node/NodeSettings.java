@@ -43,6 +43,7 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.AddressBook;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.internal.lifecycle.HostEnvironment;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;
@@ -129,6 +130,7 @@ public final class NodeSettings implements AutoCloseable {
     }
 
     NodeSettings(String prefix, SettingsFile values, ExtensionRegistry extensions, Optional<NodeSettings> host) {
+        HostEnvironment.requireLibraries();
         extensions.requireDeclared(prefix, values.own().keySet());
         this.extensions = extensions;
         this.prefix = prefix;

@@ -18,6 +18,7 @@ import org.tallystick.gateway.internal.http.LedgerAddresses;
 import org.tallystick.gateway.internal.http.PortSettings;
 import org.tallystick.gateway.internal.http.SharedPort;
 import org.tallystick.gateway.internal.http.TrustedProxies;
+import org.tallystick.internal.lifecycle.HostLibrary;
 import org.tallystick.internal.remote.WebOrigins;
 import org.tallystick.internal.runtime.DedicatedThread;
 import org.tallystick.internal.runtime.SystemRuntime;
@@ -54,6 +55,7 @@ public final class HttpPort implements AutoCloseable {
      * @param port 0 for an ephemeral port
      */
     public static Builder listen(String host, int port) {
+        HostLibrary.NETTY.require();
         return new Builder(host, port);
     }
 
