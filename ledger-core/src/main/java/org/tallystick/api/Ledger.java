@@ -54,8 +54,19 @@ public interface Ledger extends LedgerClient {
     /** Returns this node's latest final block. */
     BlockRef head();
 
-    /** Returns the time used for expiry checks: the host's time, unless it is far from the validators' time. */
+    /**
+     * Returns ledger time, from which the validity of transactions and statements counts: the later of {@link #hostTime} and the
+     * latest block's time. It barely advances after a block that is dated in the future.
+     */
     Instant now();
+
+    /**
+     * Returns the time for access tokens and delays: the host's time, unless the validators' clocks show that it is ahead. It
+     * goes back when the clock is corrected.
+     */
+    default Instant hostTime() {
+        return now();
+    }
 
     /** Returns the validators and parameters in effect for the block after this node's head. */
     LedgerConfig config();

@@ -24,6 +24,7 @@ import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.governance.Change;
+import org.tallystick.fixtures.AdjustableClock;
 import org.tallystick.fixtures.Programs;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.GatewayLimits;
@@ -116,6 +117,18 @@ class ClientsIT {
                     ledger.governance().checkpoint().toBytes().toArray());
             ClientFiles.install(gateway.uri(), directory, "client.test.mjs", "support.mjs");
             assertThat(run(gateway.uri(), "node", "client.test.mjs")).contains("fail 0");
+        }
+    }
+
+    @Test
+    void theJavaScriptClientIsServedWhileLedgerTimeIsAMonthAhead() throws Exception {
+        AdjustableClock clock = new AdjustableClock();
+        try (Ledger ledger = Town.node(directory).clock(clock).service(gateway).open()) {
+            clock.setAhead(Duration.ofDays(30));
+            Town.call(ledger, Town.grant(0, 1, ""));
+            clock.setAhead(Duration.ZERO);
+            ClientFiles.install(gateway.uri(), directory, "ledger-time.test.mjs", "support.mjs");
+            assertThat(run(gateway.uri(), "node", "ledger-time.test.mjs")).contains("fail 0");
         }
     }
 

@@ -44,6 +44,9 @@ final class RemoteProofs {
     /** A checkpoint is renewed once this fraction of its trusting period has passed. */
     private static final int RENEWAL_DIVISOR = 8;
 
+    /** Ordinary clock skew is not worth a proof. */
+    private static final long MAX_UNPROVEN_LEAD_MILLIS = 5_000;
+
     private final GatewaySession session;
     private final RequestLimiter oneAtATime;
     private final Optional<ConsensusEngine> engine;
@@ -80,6 +83,7 @@ final class RemoteProofs {
                 .with(settings.clock());
         this.advanced = initial;
         provenHeight.set(initial.trusted().height());
+        provenTime.set(genesis.timestamp());
     }
 
     private FinalityVerifier verifierFor(Parameters parameters) {
@@ -205,6 +209,25 @@ final class RemoteProofs {
 
     long provenTime() {
         return provenTime.get();
+    }
+
+    /**
+     * Returns the time from which validity counts: the later of the host's time and the proven time. With a time that is only
+     * reported, a gateway could obtain a transaction that is valid much later.
+     */
+    long now() {
+        return Math.max(session.runtime().wallClockMillis(), provenTime());
+    }
+
+    /** Verifies the time of the latest block, if a gateway has reported that it is ahead of {@link #now}. Never fails. */
+    CompletableFuture<Void> followReportedTime(long reported) {
+        if (reported <= now() + MAX_UNPROVEN_LEAD_MILLIS) {
+            return DONE;
+        } else if (session.settings().trustsGateways()) {
+            onFinalBlockAt(reported);
+            return DONE;
+        }
+        return updateCheckpoint().exceptionally(unproven -> null);
     }
 
     LightClient lightClient() {

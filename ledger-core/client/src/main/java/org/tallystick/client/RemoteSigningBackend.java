@@ -16,6 +16,8 @@ import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.client.GatewayPool.IfStale;
+import org.tallystick.codec.CanonicalReader;
+import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Attachment;
 import org.tallystick.crypto.Signer;
@@ -61,6 +63,9 @@ final class RemoteSigningBackend implements SigningBackend {
      */
     private record KnownLane(GatewayEndpoint gateway, WireCodec.LanePosition position, OptionalLong receiptAtNanos) {}
 
+    /** @param reportedTime of the gateway's latest block, in Unix milliseconds */
+    private record LaneRead(KnownLane lane, long reportedTime) {}
+
     RemoteSigningBackend(GatewaySession session, RemoteProofs proofs, ContractCodecs codecs) {
         this.session = session;
         this.proofs = proofs;
@@ -89,10 +94,9 @@ final class RemoteSigningBackend implements SigningBackend {
         return codecs;
     }
 
-    /** The host's time. With a gateway's time, that gateway could obtain a transaction that is valid much later. */
     @Override
     public long now() {
-        return session.runtime().wallClockMillis();
+        return proofs.now();
     }
 
     @Override
@@ -143,12 +147,9 @@ final class RemoteSigningBackend implements SigningBackend {
         CompletableFuture<Long> sequence = new CompletableFuture<>();
         reads.put(id, sequence);
         String path = "lanes/" + id.account() + "/" + id.lane();
-        session.read(
-                        GatewayCall.get(
-                                path,
-                                (in, context) ->
-                                        new KnownLane(context.gateway(), WireCodec.readLane(in), OptionalLong.empty())),
-                        IfStale.PROCEED)
+        session.read(GatewayCall.get(path, RemoteSigningBackend::readLane), IfStale.PROCEED)
+                .thenCompose(
+                        read -> proofs.followReportedTime(read.reportedTime()).thenApply(followed -> read.lane()))
                 .whenComplete((lane, failure) -> {
                     synchronized (this) {
                         reads.remove(id);
@@ -163,6 +164,12 @@ final class RemoteSigningBackend implements SigningBackend {
                     }
                 });
         return sequence;
+    }
+
+    private static LaneRead readLane(CanonicalReader in, GatewayCall.ResponseContext context)
+            throws MalformedException {
+        KnownLane lane = new KnownLane(context.gateway(), WireCodec.readLane(in), OptionalLong.empty());
+        return new LaneRead(lane, context.envelope().head().timestamp().toEpochMilli());
     }
 
     /** An outage before a call is signed is reported like a node that is not running. */

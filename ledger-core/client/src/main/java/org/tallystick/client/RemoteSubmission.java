@@ -13,12 +13,15 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.client.GatewayPool.IfStale;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.codec.StateKeys;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.internal.mempool.Refusals;
+import org.tallystick.internal.query.CallDeadline;
 import org.tallystick.internal.remote.WireCodec;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SignedTransaction;
+import org.tallystick.model.Transaction;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.Proof;
@@ -30,7 +33,7 @@ import org.tallystick.support.internal.Throwables;
  *
  * <p>Unless the gateways are trusted, a receipt needs a proof. A gateway can also forward a transaction and still refuse it, so
  * a refusal is indeterminate. The result is {@link SubmitResult.Dropped}, which lets a call be signed again, only with a proof
- * that another transaction has used the sequence number. One step runs at a time.
+ * that another transaction has used the sequence number, or that it was still unused after the expiry. One step runs at a time.
  */
 final class RemoteSubmission {
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(2));
@@ -44,12 +47,16 @@ final class RemoteSubmission {
     private final SignedTransaction transaction;
     private final Hash id;
     private final Optional<Runnable> onConflict;
+    private final CallDeadline deadline;
 
     /** Whether a node may have accepted the transaction. A later rejection then says nothing about its outcome. */
     private volatile boolean mayBePending;
 
     /** Whether an untrusted gateway may have the signed bytes, and so can submit them at any time. */
     private volatile boolean isDisclosed;
+
+    /** Whether the last response has reported a block after the expiry. */
+    private volatile boolean isReportedExpired;
 
     private long searchFrom;
     private int pauses;
@@ -70,6 +77,10 @@ final class RemoteSubmission {
         this.id = TransactionCodec.id(transaction.body());
         this.searchFrom = searchFrom;
         this.onConflict = onConflict;
+        long now = proofs.now();
+        long lifetime = session.description().config().parameters().maxTransactionLifetimeMs();
+        this.deadline = CallDeadline.between(
+                session.runtime(), now, Math.min(transaction.body().validUntil(), now + lifetime));
     }
 
     /** Returns a future for the application, which is indeterminate if the client closes first. */
@@ -117,6 +128,8 @@ final class RemoteSubmission {
         WireCodec.SubmitAnswer answer = WireCodec.readSubmitAnswer(in, id);
         SubmitResult reported = answer.result();
         isDisclosed = isDisclosed || verifier.isPresent();
+        isReportedExpired = context.envelope().head().timestamp().toEpochMilli()
+                > transaction.body().validUntil();
         if (reported instanceof SubmitResult.Indeterminate unknown
                 && unknown.refusal().isEmpty()) {
             throw AttemptFailure.unfinished("INDETERMINATE", unknown.reason());
@@ -162,7 +175,31 @@ final class RemoteSubmission {
             } else {
                 settle();
             }
-        } else if (!mayBePending) {
+        } else if (isRefusedAs(answer, Rejection.Reason.EXPIRED) && isCall() && isReportedExpired) {
+            settleEarlyExpiry(answer);
+        } else {
+            onRefusal(answer);
+        }
+    }
+
+    /** Ledger time may have jumped since the call was signed. With a proof of that, the call can be signed again. */
+    private void settleEarlyExpiry(SubmitResult refusal) {
+        var unused = fetchSequenceProof().whenComplete((answer, thrown) -> {
+            if (answer instanceof ProofResult.Created created) {
+                completeWith(created.proof());
+            } else {
+                onRefusal(refusal);
+            }
+        });
+    }
+
+    private void completeWith(Proof proof) {
+        proofs.onFinalBlockAt(proof.subject().timestamp()); // verified, or from a trusted gateway
+        result.complete(outcomeIn(proof).orElseThrow());
+    }
+
+    private void onRefusal(SubmitResult answer) {
+        if (!mayBePending) {
             refuse(answer.refusal().orElseThrow());
         } else if (answer.refusal().orElseThrow().isTransient()) {
             pause(this::send, describe(answer));
@@ -212,7 +249,7 @@ final class RemoteSubmission {
             if (thrown != null) {
                 onNoProof(Throwables.unwrap(thrown));
             } else if (answer instanceof ProofResult.Created created) {
-                result.complete(outcomeIn(created.proof()).orElseThrow());
+                completeWith(created.proof());
             } else if (answer instanceof ProofResult.Unknown
                     && searchFrom + WireCodec.BLOCKS_PER_SEARCH
                             <= session.pool().reportedHeight()
@@ -267,8 +304,11 @@ final class RemoteSubmission {
         return WireCodec.encode(out -> WireCodec.write(search(request), out));
     }
 
-    /** Returns what a proof says about this transaction; empty unless it includes one with the same sequence number. */
+    /** Returns what a proof says about this transaction; empty unless that is conclusive. */
     private Optional<SubmitResult> outcomeIn(Proof proof) {
+        if (provesExpiry(proof)) {
+            return Optional.of(new SubmitResult.Dropped(id, "it expired before a block included it"));
+        }
         return RemoteProofs.claims(proof, Claim.Included.class)
                 .map(claim -> claim.transaction().body())
                 .filter(search(anyRequest())::hasSameSequence)
@@ -280,9 +320,30 @@ final class RemoteSubmission {
                                 new SubmitResult.Dropped(id, "transaction " + user + " has used its sequence number")));
     }
 
+    /** Whether the sequence number was unused at a block after the expiry, so that the transaction has not run and never will. */
+    private boolean provesExpiry(Proof proof) {
+        Transaction body = transaction.body();
+        Bytes lane = StateKeys.lane(body.sender(), body.lane());
+        return proof.subject().timestamp() > body.validUntil()
+                && RemoteProofs.claims(proof, Claim.Held.class)
+                        .filter(held -> held.space().equals(StateKeys.LEDGER)
+                                && held.key().equals(lane))
+                        .anyMatch(held -> held.value().map(this::isUnusedAt).orElse(true));
+    }
+
+    private boolean isUnusedAt(Bytes nextSequence) {
+        try {
+            return CanonicalReader.of(nextSequence).u64("sequence")
+                    <= transaction.body().sequence();
+        } catch (MalformedException e) {
+            return false;
+        }
+    }
+
     private boolean hasExpired() {
-        return session.runtime().wallClockMillis() - GRACE_MILLIS
-                > transaction.body().validUntil();
+        return deadline.remainingMillis() < -GRACE_MILLIS
+                || session.runtime().wallClockMillis() - GRACE_MILLIS
+                        > transaction.body().validUntil();
     }
 
     private void pause(Runnable next, String why) {

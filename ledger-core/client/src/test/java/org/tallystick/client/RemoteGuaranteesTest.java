@@ -10,11 +10,7 @@ import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpHeaders;
 import java.security.cert.CertificateException;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +43,7 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.store.LogContract;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.fixtures.AdjustableClock;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.Town;
 import org.tallystick.internal.remote.WireCodec;
@@ -417,32 +414,13 @@ class RemoteGuaranteesTest extends RemoteFixture {
                         .append("first")::join)
                 .hasMessageContaining("a lie");
 
-        clock.ahead = Duration.ofMinutes(5);
+        clock.setAhead(Duration.ofMinutes(5));
         client.log("l").as(account).append("second").join();
 
         SignedTransaction late = TransactionCodec.decode(withheld.join());
         assertThat(late.body().sequence()).isOne();
         assertThat(node.submitForOutcome(late).join()).isInstanceOf(SubmitResult.Rejected.class);
         assertThat(node.query(new LogContract.SizeOf("l")).join()).isOne();
-    }
-
-    private static final class AdjustableClock extends Clock {
-        volatile Duration ahead = Duration.ZERO;
-
-        @Override
-        public Instant instant() {
-            return Instant.now().plus(ahead);
-        }
-
-        @Override
-        public ZoneId getZone() {
-            return ZoneOffset.UTC;
-        }
-
-        @Override
-        public Clock withZone(ZoneId zone) {
-            throw new UnsupportedOperationException();
-        }
     }
 
     @Test

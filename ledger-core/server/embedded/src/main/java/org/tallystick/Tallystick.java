@@ -280,6 +280,11 @@ public final class Tallystick implements Ledger {
     }
 
     @Override
+    public Instant hostTime() {
+        return node.hostTime();
+    }
+
+    @Override
     public LedgerConfig config() {
         return node.config();
     }

@@ -69,6 +69,15 @@ public final class Findings {
         return of(Cause.CLOCK_SKEW, text, "secondsAhead", ahead.toSeconds());
     }
 
+    /** The last block is dated ahead of this host's clock. One of the two is wrong. */
+    public static Finding ledgerTimeAhead(Duration lead) {
+        Duration rounded = lead.plusHours(12);
+        String amount = rounded.toDays() >= 2 ? rounded.toDays() + " days" : lead.toSeconds() + " s";
+        String text = "Ledger time is " + amount + " ahead: this host's clock is " + describeSkew(lead.negated())
+                + " the ledger's time.";
+        return of(Cause.CLOCK_SKEW, text, "secondsAhead", -lead.toSeconds());
+    }
+
     /** Returns a phrase such as "600 s ahead of". */
     public static String describeSkew(Duration ahead) {
         return ahead.abs().toSeconds() + " s " + (ahead.isNegative() ? "behind" : "ahead of");

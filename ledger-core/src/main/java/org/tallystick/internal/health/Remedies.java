@@ -72,8 +72,8 @@ final class Remedies {
             own(
                     Cause.CLOCK_SKEW,
                     "Synchronise it with a time server; no restart is needed. If it is already correct, notify the"
-                            + " validators' operators. While ledger time is ahead, count valid-until from the timestamp of"
-                            + " Ledger.head()."),
+                            + " validators' operators. While ledger time is ahead, it barely advances, and clients are"
+                            + " served. If you set valid-until yourself, count it from Ledger.now()."),
             peer(
                     Cause.CLOCK_SKEW,
                     "The operator of {peer} synchronises the host's clock with a time server; no restart is needed."

@@ -52,8 +52,18 @@ public final class LedgerClock {
 
     /** Returns the earliest timestamp of the next block. Anything valid only until an earlier time has expired. */
     public long now() {
+        return Math.max(realTime(), lastBlock.getAsLong() + 1);
+    }
+
+    /** Returns the host's time, unless the validators show that it is ahead. It goes back when a clock is corrected. */
+    public long realTime() {
         long host = host();
-        return Math.max(Math.min(host, timeFromBlocks(host)), lastBlock.getAsLong() + 1);
+        return Math.min(host, timeFromBlocks(host));
+    }
+
+    /** Whether the last block is dated in the future, so that {@link #now} advances only with further blocks. */
+    public boolean isLedgerAhead() {
+        return lastBlock.getAsLong() > realTime() + MAX_AHEAD_MS;
     }
 
     /** Returns the estimated network time, from which the validity of locally signed data is measured. */

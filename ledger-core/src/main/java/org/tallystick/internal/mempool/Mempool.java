@@ -146,6 +146,9 @@ public final class Mempool {
         List<Dropped> displaced = verdict.displaced().isEmpty() ? List.of() : displace(verdict);
         MempoolEntry entry =
                 shares.add(transaction, verdict.payer(), verdict.offer().monotonicMillis());
+        entry.setExpiresAtMillis(entry.addedAtMillis()
+                + entry.body().validUntil()
+                - verdict.offer().now());
         entry.setReservation(verdict.reserve().apply(entry));
         lanes.putIfAbsent(PendingLane.Key.of(transaction), lane);
         lane.put(entry);
@@ -383,6 +386,14 @@ public final class Mempool {
                     earliestExpiry = validUntil < time ? earliestExpiry : Math.min(earliestExpiry, validUntil);
                     return validUntil < time;
                 });
+    }
+
+    /** Drops the transactions that have waited for longer than their validity. Ledger time may still allow them. */
+    synchronized List<Dropped> dropOutlived(long monotonicMillis) {
+        return dropIf(
+                "it has waited for longer than its validity, but ledger time is ahead and has not passed its expiry",
+                /* isPermanent= */ false,
+                entry -> entry.expiresAtMillis() < monotonicMillis);
     }
 
     /** Drops the transactions whose signers may no longer send them, given the accounts that may have changed. */

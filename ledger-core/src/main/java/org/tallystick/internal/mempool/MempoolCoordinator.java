@@ -197,6 +197,16 @@ public final class MempoolCoordinator {
         notifyEngine();
     }
 
+    /** Drops the transactions that have expired. While ledger time stands still, the time that they have waited counts. */
+    public void dropExpired(long now) {
+        List<Mempool.Dropped> outlived =
+                clock.isLedgerAhead() ? mempool.dropOutlived(clock.monotonicMillis()) : List.of();
+        notifySubmitters(outlived);
+        if (!mempool.dropExpired(now).isEmpty() || !outlived.isEmpty()) {
+            notifyEngine();
+        }
+    }
+
     /** Drops the transactions that the current parameters no longer allow. */
     private void dropDisallowed() {
         Parameters parameters = chain.head().epochInfo().config().parameters();

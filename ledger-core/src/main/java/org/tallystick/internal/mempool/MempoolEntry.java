@@ -12,6 +12,7 @@ public final class MempoolEntry {
     private final MempoolFairShares.Sender sender;
     private Reservation reservation = Reservation.NONE;
     private boolean isReady;
+    private long expiresAtMillis;
 
     MempoolEntry(EncodedTransaction transaction, long addedAtMillis, MempoolFairShares.Sender sender) {
         this.transaction = transaction;
@@ -34,6 +35,15 @@ public final class MempoolEntry {
     /** Returns when it was added, on the monotonic clock. */
     long addedAtMillis() {
         return addedAtMillis;
+    }
+
+    /** Returns when it would expire if ledger time kept pace, on the monotonic clock. */
+    long expiresAtMillis() {
+        return expiresAtMillis;
+    }
+
+    void setExpiresAtMillis(long value) {
+        expiresAtMillis = value;
     }
 
     public Payer payer() {

@@ -14,6 +14,7 @@ import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersContract.OrganisationChoice;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.node.GatekeeperAccounts.Gatekeeper;
+import org.tallystick.internal.query.CallDeadline;
 import org.tallystick.model.AccountId;
 
 /** An account whose first writes wait for its admission. Only the active round uses its plain fields. */
@@ -21,16 +22,16 @@ final class AdmissionRequest {
     private static final Duration CHOICE_VALIDITY = Duration.ofMinutes(10);
 
     final AccountId account;
-    volatile long validUntil; // of the write that expires last
+    volatile CallDeadline deadline; // of the write that expires last
     final CompletableFuture<Void> done = new CompletableFuture<>();
     private final List<Signer> signers;
     int failedAttempts;
     String lastFailure = "";
 
-    AdmissionRequest(AccountId account, List<Signer> signers, long validUntil) {
+    AdmissionRequest(AccountId account, List<Signer> signers, CallDeadline deadline) {
         this.account = account;
         this.signers = signers;
-        this.validUntil = validUntil;
+        this.deadline = deadline;
     }
 
     /**

@@ -24,6 +24,7 @@ import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.Violation;
 import org.tallystick.internal.execution.WritePermissions;
 import org.tallystick.internal.node.GatekeeperAccounts.Gatekeeper;
+import org.tallystick.internal.query.CallDeadline;
 import org.tallystick.internal.query.SenderAdmission;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
@@ -82,10 +83,12 @@ final class AutomaticAdmission implements SenderAdmission {
             if (hasMembers
                     && ProtocolRule.OWN_GATEKEEPERS.appliesTo(ledger.config().parameters())
                     && isNeeded.getAsBoolean()) {
+                CallDeadline deadline = CallDeadline.between(
+                        supervisor.retryDelays().runtime(), ledger.now().toEpochMilli(), validUntil);
                 return supervisor
                         .retryDelays()
                         .dispatcher()
-                        .submit(() -> enqueue(new AdmissionRequest(account, signers, validUntil)));
+                        .submit(() -> enqueue(new AdmissionRequest(account, signers, deadline)));
             }
             return CompletableFuture.completedFuture(null);
         } catch (RuntimeException unreadable) {
@@ -97,7 +100,9 @@ final class AutomaticAdmission implements SenderAdmission {
     private synchronized CompletableFuture<Void> enqueue(AdmissionRequest request) {
         AdmissionRequest earlier = waiting.get(request.account);
         if (earlier != null && !earlier.done.isDone()) {
-            earlier.validUntil = Math.max(earlier.validUntil, request.validUntil);
+            if (request.deadline.remainingMillis() > earlier.deadline.remainingMillis()) {
+                earlier.deadline = request.deadline;
+            }
             return earlier.done;
         } else if (waiting.size() >= MAX_WAITING) {
             return CompletableFuture.failedFuture(
@@ -168,7 +173,7 @@ final class AutomaticAdmission implements SenderAdmission {
             request.done.complete(null);
         } else if (request.failedAttempts == MAX_ATTEMPTS) {
             reject(request, Reason.NOT_ADMITTED, "this node has failed to admit it: " + request.lastFailure);
-        } else if (ledger.now().toEpochMilli() > request.validUntil) {
+        } else if (request.deadline.hasPassed()) {
             reject(
                     request,
                     Reason.EXPIRED,
@@ -217,9 +222,9 @@ final class AutomaticAdmission implements SenderAdmission {
         if (calls.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        long validUntil =
-                batch.stream().mapToLong(request -> request.validUntil).max().orElseThrow();
-        long remaining = Math.max(1, validUntil - ledger.now().toEpochMilli());
+        long remaining = batch.stream()
+                .mapToLong(request -> request.deadline.remainingMillis())
+                .reduce(1, Math::max);
         return gatekeeper
                 .account()
                 .withValidity(Duration.ofMillis(Math.min(remaining, MAX_VALIDITY.toMillis())))

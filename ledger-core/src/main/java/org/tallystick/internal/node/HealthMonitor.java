@@ -572,7 +572,9 @@ final class HealthMonitor {
     private List<Finding> findingsAtHead(Health health) {
         List<Finding> findings = new ArrayList<>();
         long steps = Math.round(clock.skewMillis() / (double) CLOCK_STEP.toMillis());
-        if (steps < 0 || (steps > 0 && health.isRunning() && !areBlocksStale())) {
+        if (steps < 0) {
+            findings.add(Findings.ledgerTimeAhead(CLOCK_STEP.multipliedBy(-steps)));
+        } else if (steps > 0 && health.isRunning() && !areBlocksStale()) {
             findings.add(Findings.clockSkew(CLOCK_STEP.multipliedBy(steps), "the ledger's time"));
         }
         releases.missingVersions().forEach(missing -> findings.add(missing.finding()));

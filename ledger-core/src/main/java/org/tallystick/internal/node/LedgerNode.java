@@ -192,6 +192,11 @@ final class LedgerNode implements Ledger {
     }
 
     @Override
+    public Instant hostTime() {
+        return Instant.ofEpochMilli(parts().clock().realTime());
+    }
+
+    @Override
     public LedgerChain chain() {
         return chain;
     }

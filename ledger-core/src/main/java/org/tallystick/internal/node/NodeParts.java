@@ -130,9 +130,7 @@ record NodeParts(
 
     private void runMaintenance(boolean isIdle) {
         long now = clock.now();
-        if (!mempool.dropExpired(now).isEmpty()) {
-            coordinator.notifyEngine();
-        }
+        coordinator.dropExpired(now);
         Optional<String> suspension = health.reportSuspension();
         if (suspension.isPresent() && isOnlyNode()) {
             submissions.abandonAll("this node cannot finalize it, and has no peers. " + suspension.get());

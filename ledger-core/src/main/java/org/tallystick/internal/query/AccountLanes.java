@@ -34,6 +34,8 @@ import org.tallystick.support.internal.Throwables;
 public final class AccountLanes {
     private static final int MAX_WAITING = 10_000; // per account
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final long MAX_DRIFT_MILLIS = 250;
+    private static final long UNSIGNED = Long.MAX_VALUE;
     private static final int PROBING_LANES = 4;
     private static final long MAX_PROBING_MILLIS = 5_000;
     private static final String TOO_MANY = "too many calls of this account are waiting for a lane";
@@ -43,18 +45,23 @@ public final class AccountLanes {
     static final class Slot {
         private final CompletableFuture<Slot> taken = new CompletableFuture<>();
         private final AccountId account;
-        private final long validUntil;
+        private final CallDeadline deadline;
         private final Optional<LanePin> pin;
         private final Map<Long, LocallySigned> signed = new HashMap<>(2); // by sequence number; guarded by the lanes
         volatile int lane;
         volatile long sequence;
+        volatile long validUntil = UNSIGNED; // set once, before the slot is taken
         private volatile boolean submitted; // if set, its outcome will be reported here
         private volatile SubmitException expiry; // why its lane could not be read; null if no read has failed so
 
-        private Slot(AccountId account, long validUntil, Optional<LanePin> pin) {
+        private Slot(AccountId account, CallDeadline deadline, Optional<LanePin> pin) {
             this.account = account;
-            this.validUntil = validUntil;
+            this.deadline = deadline;
             this.pin = pin;
+        }
+
+        private boolean hasExpired(long now) {
+            return deadline.hasPassed() || validUntil < now;
         }
     }
 
@@ -121,7 +128,7 @@ public final class AccountLanes {
      * Until this time, or the next receipt, only a few lanes of the range are used: if another process has the same range, few
      * calls then collide. Guarded by this.
      */
-    private long probingUntil;
+    private Optional<CallDeadline> probing = Optional.empty();
 
     public AccountLanes(SigningBackend backend, RetryDelays retryDelays) {
         this.backend = backend;
@@ -144,11 +151,33 @@ public final class AccountLanes {
         return Duration.ofMillis(backend.parameters().maxTransactionLifetimeMs() / 8 * 7);
     }
 
-    /** Returns the expiry of a call made now. */
-    long validUntil(Duration validFor) {
+    /** Returns the deadline of a call made now. */
+    CallDeadline deadline(Duration validFor) {
         Duration longest = maxValidity();
-        Duration chosen = validFor.compareTo(longest) < 0 ? validFor : longest;
-        return Math.min(backend.networkTime() + chosen.toMillis(), now() + longest.toMillis());
+        long millis = (validFor.compareTo(longest) < 0 ? validFor : longest).toMillis();
+        long validUntil = validUntilIn(millis);
+        return CallDeadline.between(retryDelays.runtime(), validUntil - millis, validUntil);
+    }
+
+    /** Returns the deadline for a transaction that is already signed. */
+    CallDeadline deadlineAt(long validUntil) {
+        return CallDeadline.between(retryDelays.runtime(), now(), validUntil);
+    }
+
+    private long validUntilIn(long millis) {
+        return Math.min(backend.networkTime() + millis, now() + maxValidity().toMillis());
+    }
+
+    /** Fixes a slot's valid-until time. If the time has jumped since the call was made, the rest of its validity counts from now. */
+    private void fixValidity(Slot slot) {
+        long planned = slot.deadline.validUntil();
+        long remaining = slot.deadline.remainingMillis();
+        long validUntil = Math.abs(now() + remaining - planned) > MAX_DRIFT_MILLIS ? validUntilIn(remaining) : planned;
+        synchronized (this) {
+            if (slot.validUntil == UNSIGNED) {
+                slot.validUntil = validUntil;
+            }
+        }
     }
 
     /**
@@ -166,17 +195,17 @@ public final class AccountLanes {
 
     /** Acquires a lane as soon as one is free; fails with {@link SubmitException} on timeout. */
     CompletableFuture<Slot> acquire(AccountId id, long validUntil) {
-        return acquire(id, validUntil, Optional.empty());
+        return acquire(id, deadlineAt(validUntil), Optional.empty());
     }
 
     /** Like {@link #acquire(AccountId, long)}, but waits for the lane and sequence number that a pin requires. */
-    CompletableFuture<Slot> acquire(AccountId id, long validUntil, Optional<LanePin> pin) {
-        Slot slot = new Slot(id, validUntil, pin);
+    CompletableFuture<Slot> acquire(AccountId id, CallDeadline deadline, Optional<LanePin> pin) {
+        Slot slot = new Slot(id, deadline, pin);
         boolean first;
         synchronized (this) {
             first = accounts.isEmpty();
             if (first && ranges() > 1) {
-                probingUntil = now() + MAX_PROBING_MILLIS;
+                probing = Optional.of(CallDeadline.between(retryDelays.runtime(), 0, MAX_PROBING_MILLIS));
             }
             Account account = accounts.computeIfAbsent(id, none -> new Account());
             Deque<Slot> waiting = pin.isPresent() ? account.pinned() : account.waiting();
@@ -203,7 +232,7 @@ public final class AccountLanes {
         synchronized (this) {
             Account account = accounts.get(id);
             int limit = Math.min(maxLanes, backend.maxLanesInUse());
-            if (probingUntil > 0 && now() < probingUntil) {
+            if (probing.filter(until -> !until.hasPassed()).isPresent()) {
                 limit = Math.min(limit, PROBING_LANES);
             }
             if (account != null) {
@@ -231,7 +260,7 @@ public final class AccountLanes {
             int width = backend.maxLanesInUse();
             int step = 1 + retryDelays.runtime().random().nextInt(ranges() - 1);
             firstLane = (firstLane / width + step) % ranges() * width;
-            probingUntil = now() + MAX_PROBING_MILLIS;
+            probing = Optional.of(CallDeadline.between(retryDelays.runtime(), 0, MAX_PROBING_MILLIS));
         }
     }
 
@@ -245,8 +274,8 @@ public final class AccountLanes {
     }
 
     private synchronized void onReceipt(int lane) {
-        if (probingUntil > 0 && isInRange(lane)) {
-            probingUntil = 0;
+        if (probing.isPresent() && isInRange(lane)) {
+            probing = Optional.empty();
         }
     }
 
@@ -267,6 +296,7 @@ public final class AccountLanes {
                         || next >= slot.pin.get().minSequence()
                         || slot.pin.get().hasExpired(backend.provenTime())) {
                     slot.sequence = next;
+                    fixValidity(slot);
                     slot.taken.complete(slot);
                 } else {
                     lendLane(slot);
@@ -382,10 +412,10 @@ public final class AccountLanes {
         List<AccountId> busy;
         synchronized (this) {
             for (Account account : accounts.values()) {
-                account.waiting().removeIf(slot -> (closed || slot.validUntil < now) && ended.add(slot));
-                account.pinned().removeIf(slot -> (closed || slot.validUntil < now) && ended.add(slot));
+                account.waiting().removeIf(slot -> (closed || slot.hasExpired(now)) && ended.add(slot));
+                account.pinned().removeIf(slot -> (closed || slot.hasExpired(now)) && ended.add(slot));
                 for (Slot slot : List.copyOf(account.lanes().values())) {
-                    if ((closed || slot.validUntil < now) && account.remove(slot)) {
+                    if ((closed || slot.hasExpired(now)) && account.remove(slot)) {
                         ended.add(slot);
                     }
                 }

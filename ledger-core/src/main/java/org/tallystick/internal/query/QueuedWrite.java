@@ -16,19 +16,18 @@ final class QueuedWrite {
     /** The size of that call's encoding, with its idempotency key. */
     final int bytes;
 
-    /** In Unix milliseconds. */
-    final long validUntil;
+    final CallDeadline deadline;
 
     final CompletableFuture<Object> result = new CompletableFuture<>();
 
     /** The transaction that may execute this write; null while there is none. */
     volatile Hash transaction;
 
-    QueuedWrite(SigningAccountClient client, Call<?> call, int bytes, long validUntil) {
+    QueuedWrite(SigningAccountClient client, Call<?> call, int bytes, CallDeadline deadline) {
         this.client = client;
         this.call = call;
         this.bytes = bytes;
-        this.validUntil = validUntil;
+        this.deadline = deadline;
     }
 
     /** Returns the failure of this write if the client closes now. */

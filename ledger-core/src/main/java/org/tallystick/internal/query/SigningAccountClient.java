@@ -158,7 +158,7 @@ public record SigningAccountClient(
         List<Call<R>> next = calls.subList(results.size(), Math.min(calls.size(), results.size() + inFlight));
         List<Call<?>> untyped = List.copyOf(next);
         ContractCodecs codecs = ResolvedCodecs.of(untyped, backend.codecs());
-        return afterDeposits(untyped, () -> signInOneLane(untyped, lanes.validUntil(validity), Optional.empty()))
+        return afterDeposits(untyped, () -> signInOneLane(untyped, lanes.deadline(validity), Optional.empty()))
                 .thenCompose(signed -> submitInOrder(next, signed, codecs, results))
                 .exceptionally(fault -> {
                     if (fault.getCause() instanceof SubmitException unsigned) {
@@ -180,7 +180,7 @@ public record SigningAccountClient(
             throw new IllegalArgumentException("only calls of log and kv can be queued; use call for " + contract);
         }
         int keyBytes = idempotencyKey.map(key -> Short.BYTES + key.length()).orElse(0);
-        QueuedWrite write = new QueuedWrite(this, call, encode(call).size() + keyBytes, lanes.validUntil(validity));
+        QueuedWrite write = new QueuedWrite(this, call, encode(call).size() + keyBytes, lanes.deadline(validity));
         return (CompletableFuture<R>) lanes.writeQueues().add(new WriteQueues.Key(id, contract, name), write);
     }
 
@@ -197,8 +197,8 @@ public record SigningAccountClient(
 
     /** Signs calls with consecutive sequence numbers. On a ledger with fees there must be only one. */
     CompletableFuture<List<SignedTransaction>> signInOneLane(
-            List<? extends Call<?>> calls, long validUntil, Optional<LanePin> pin) {
-        return signAll(calls, validUntil, pin)
+            List<? extends Call<?>> calls, CallDeadline deadline, Optional<LanePin> pin) {
+        return signAll(calls, deadline, pin)
                 .thenCompose(signed -> admitSender(signed.get(0)).thenApply(admitted -> signed));
     }
 
@@ -212,12 +212,12 @@ public record SigningAccountClient(
     }
 
     private CompletableFuture<List<SignedTransaction>> signAll(
-            List<? extends Call<?>> calls, long validUntil, Optional<LanePin> pin) {
+            List<? extends Call<?>> calls, CallDeadline deadline, Optional<LanePin> pin) {
         if (calls.size() == 1) {
-            return sign(contractOf(calls.get(0)), encode(calls.get(0)), validUntil, pin)
+            return sign(contractOf(calls.get(0)), encode(calls.get(0)), deadline, pin)
                     .thenApply(List::of);
         }
-        return lanes.acquire(id, validUntil, pin).thenApply(slot -> {
+        return lanes.acquire(id, deadline, pin).thenApply(slot -> {
             try {
                 long first = slot.sequence;
                 List<SignedTransaction> signed = new ArrayList<>();
@@ -227,7 +227,7 @@ public record SigningAccountClient(
                             first + signed.size(),
                             contractOf(call),
                             encode(call),
-                            validUntil,
+                            slot.validUntil,
                             Optional.empty()));
                 }
                 slot.sequence = first + calls.size() - 1; // the lane is held until the last call completes
@@ -272,7 +272,7 @@ public record SigningAccountClient(
             return send.get();
         }
         return backend.admission()
-                .beforeDeposit(id, signers, lanes.validUntil(validity))
+                .beforeDeposit(id, signers, lanes.deadline(validity).validUntil())
                 .thenCompose(admitted -> CompletableFuture.allOf(attached.stream()
                         .map(attachment -> backend.deposit(id, attachment))
                         .toArray(CompletableFuture<?>[]::new)))
@@ -281,7 +281,7 @@ public record SigningAccountClient(
 
     @Override
     public CompletableFuture<SubmitResult> callForOutcome(ContractId contract, Bytes call) {
-        return call(contract, call, lanes.validUntil(validity)).exceptionally(SigningAccountClient::resultOf);
+        return call(contract, call, lanes.deadline(validity)).exceptionally(SigningAccountClient::resultOf);
     }
 
     /** A call that was rejected before it was sent has an outcome too. */
@@ -296,23 +296,23 @@ public record SigningAccountClient(
     public CompletableFuture<SignedTransaction> signTransaction(ContractId contract, Bytes call) {
         // It may be submitted anywhere, so its sender is admitted now. If this node cannot do that, another gatekeeper
         // may.
-        return sign(contract, call, lanes.validUntil(validity), Optional.empty())
+        return sign(contract, call, lanes.deadline(validity), Optional.empty())
                 .thenCompose(signed ->
                         backend.admission().beforeSending(signed, signers).handle((admitted, failure) -> signed));
     }
 
     private CompletableFuture<SignedTransaction> sign(
-            ContractId contract, Bytes call, long validUntil, Optional<LanePin> pin) {
+            ContractId contract, Bytes call, CallDeadline deadline, Optional<LanePin> pin) {
         return fees.isEmpty()
-                ? sign(contract, call, validUntil, pin, Optional.empty())
-                : backend.quote(id, contract, call).thenCompose(quote -> sign(contract, call, validUntil, pin, quote));
+                ? sign(contract, call, deadline, pin, Optional.empty())
+                : backend.quote(id, contract, call).thenCompose(quote -> sign(contract, call, deadline, pin, quote));
     }
 
     private CompletableFuture<SignedTransaction> sign(
-            ContractId contract, Bytes call, long validUntil, Optional<LanePin> pin, Optional<Fee.Quote> quote) {
-        return lanes.acquire(id, validUntil, pin).thenApply(slot -> {
+            ContractId contract, Bytes call, CallDeadline deadline, Optional<LanePin> pin, Optional<Fee.Quote> quote) {
+        return lanes.acquire(id, deadline, pin).thenApply(slot -> {
             try {
-                return signAt(slot.lane, slot.sequence, contract, call, validUntil, quote);
+                return signAt(slot.lane, slot.sequence, contract, call, slot.validUntil, quote);
             } catch (RuntimeException | Error e) {
                 lanes.release(slot);
                 throw e;
@@ -343,13 +343,13 @@ public record SigningAccountClient(
                         lanes);
     }
 
-    private CompletableFuture<SubmitResult> call(ContractId contract, Bytes call, long validUntil) {
-        return sign(contract, call, validUntil, Optional.empty())
+    private CompletableFuture<SubmitResult> call(ContractId contract, Bytes call, CallDeadline deadline) {
+        return sign(contract, call, deadline, Optional.empty())
                 .thenCompose(signed -> admitSender(signed)
                         .thenCompose(admitted -> lanes.submit(signed))
                         .thenCompose(result -> needsResigning(signed.body(), result)
-                                .thenCompose(another -> another && lanes.now() <= validUntil
-                                        ? call(contract, call, validUntil)
+                                .thenCompose(another -> another && !deadline.hasPassed()
+                                        ? call(contract, call, deadline)
                                         : CompletableFuture.completedFuture(result))));
     }
 

@@ -50,6 +50,7 @@ final class SubmissionQueues {
     /** A transaction without an outcome. Its mutable fields are guarded by the enclosing instance. */
     private static final class Entry {
         final SignedTransaction transaction;
+        final CallDeadline deadline;
         final CompletableFuture<SubmitResult> outcome = new CompletableFuture<>();
         Key key;
         long arrival;
@@ -57,13 +58,18 @@ final class SubmissionQueues {
         volatile Rejection lastRejection; // null if there was none
         volatile SubmitResult doubt; // the last refusal of a gateway that can still submit it; null if there was none
 
-        Entry(SignedTransaction transaction) {
+        Entry(SignedTransaction transaction, CallDeadline deadline) {
+            this.deadline = deadline;
             this.transaction = transaction;
             this.key = new Key(body().sender(), body().contract(), Optional.empty());
         }
 
         Transaction body() {
             return transaction.body();
+        }
+
+        boolean hasExpired(long now) {
+            return body().validUntil() <= now || deadline.hasPassed();
         }
 
         /** A rejection of a later attempt says nothing about an earlier one. */
@@ -108,7 +114,10 @@ final class SubmissionQueues {
 
     /** Completes with the outcome. That is a transient refusal only if waiting cannot help, or the transaction has expired. */
     CompletableFuture<SubmitResult> submit(SignedTransaction transaction) {
-        Entry entry = new Entry(transaction);
+        Entry entry = new Entry(
+                transaction,
+                CallDeadline.between(
+                        retryDelays.runtime(), backend.now(), transaction.body().validUntil()));
         synchronized (this) {
             entry.arrival = arrivals++;
             Queue queue = queues.get(entry.key);
@@ -127,7 +136,7 @@ final class SubmissionQueues {
         boolean wasPending = !submitted.isDone();
         var unused = submitted.whenComplete((result, fault) -> {
             try {
-                if (fault == null && isWorthWaiting(entry.body(), result)) {
+                if (fault == null && isWorthWaiting(entry, result)) {
                     if (result instanceof SubmitResult.Indeterminate) {
                         entry.doubt = result;
                     }
@@ -160,7 +169,7 @@ final class SubmissionQueues {
     }
 
     /** A failed node never recovers, so the caller should fail over immediately. */
-    private boolean isWorthWaiting(Transaction body, SubmitResult result) {
+    private boolean isWorthWaiting(Entry entry, SubmitResult result) {
         Rejection rejection = result.refusal().orElse(null);
         if (rejection == null) {
             return false;
@@ -168,7 +177,7 @@ final class SubmissionQueues {
         Rejection.Reason reason = rejection.reason();
         return rejection.isTransient()
                 && reason != Rejection.Reason.SEQUENCE_TAKEN
-                && backend.now() < body.validUntil()
+                && !entry.hasExpired(backend.now())
                 && !(reason == Rejection.Reason.NOT_RUNNING && backend.hasFailed());
     }
 
@@ -254,7 +263,7 @@ final class SubmissionQueues {
         Rejection lastRejection;
         int timedRetries = 0;
         synchronized (this) {
-            ended = queue.removeIf(entry -> !isOpen || entry.body().validUntil() <= now);
+            ended = queue.removeIf(entry -> !isOpen || entry.hasExpired(now));
             lastRejection = queue.lastRejection;
             if (queue.entries.isEmpty()) {
                 queues.remove(queue.key);

@@ -226,13 +226,13 @@ final class WriteQueues {
 
     /** Takes the writes of the next round, grouped by transaction. Removes the queue if there are none. */
     private List<List<QueuedWrite>> takeRound(Key key) {
-        long now = backend.now();
         int maxBytes = Math.min(
                 StoreRecords.MAX_BATCH_BYTES, backend.parameters().maxTransactionBytes() - TRANSACTION_OVERHEAD_BYTES);
+        long now = retryDelays.runtime().nanoTime();
         List<List<QueuedWrite>> groups = new ArrayList<>();
         synchronized (this) {
             Queue queue = queues.get(key);
-            while (!queue.waiting.isEmpty() && queue.waiting.getFirst().validUntil < now) {
+            while (!queue.waiting.isEmpty() && queue.waiting.getFirst().deadline.hasPassed()) {
                 queue.removeFirst()
                         .result
                         .completeExceptionally(rejected(
@@ -270,7 +270,7 @@ final class WriteQueues {
     private static boolean canJoin(QueuedWrite first, QueuedWrite next, Key key, int freeBytes, long now) {
         return next != null
                 && next.bytes <= freeBytes
-                && next.validUntil - now <= 2 * (first.validUntil - now)
+                && next.deadline.endNanos() - now <= 2 * Math.max(0, first.deadline.endNanos() - now)
                 && StoreBatch.nameIn(next.call).filter(key.name()::equals).isPresent()
                 && first.client.signsLike(next.client);
     }

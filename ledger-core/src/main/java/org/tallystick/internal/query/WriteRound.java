@@ -55,13 +55,12 @@ final class WriteRound {
 
     /** Completes when no transaction of the round can still execute a write, unless it leaves a {@link #pin}. */
     CompletableFuture<Result> send(Optional<LanePin> pin, BlockTimeProbe probe) {
-        long validUntil = batches.get(0).writes().get(0).validUntil;
         return CompletableFuture.completedFuture(batches)
                 .thenCompose(all -> {
                     List<? extends Call<?>> calls =
                             all.stream().map(StoreBatch::call).toList();
                     codecs = ResolvedCodecs.of(calls, client.backend().codecs());
-                    CompletableFuture<List<SignedTransaction>> signing = client.signInOneLane(calls, validUntil, pin);
+                    CompletableFuture<List<SignedTransaction>> signing = client.signInOneLane(calls, deadline(), pin);
                     pin.ifPresent(earlier -> probe.sendWhileWaiting(client, earlier, signing));
                     return signing;
                 })
@@ -77,6 +76,11 @@ final class WriteRound {
         return transactions.isEmpty() || hasEnded
                 ? Optional.empty()
                 : Optional.of(LanePin.at(transactions.get(0).body()));
+    }
+
+    /** A round expires with its first write. */
+    private CallDeadline deadline() {
+        return batches.get(0).writes().get(0).deadline;
     }
 
     private Result notSigned(Throwable failure) {
@@ -111,7 +115,8 @@ final class WriteRound {
     /** Resends the same bytes until they are final or expired. A node may have them, so a rejection no longer says anything. */
     private CompletableFuture<SubmitResult> resend(SignedTransaction transaction, SubmitResult.Indeterminate unknown) {
         CompletableFuture<SubmitResult> stillUnknown = CompletableFuture.completedFuture(unknown);
-        if (client.lanes().now() > transaction.body().validUntil()
+        if (deadline().hasPassed()
+                || client.lanes().now() > transaction.body().validUntil()
                 || client.backend().hasFailed()) {
             return stillUnknown;
         }

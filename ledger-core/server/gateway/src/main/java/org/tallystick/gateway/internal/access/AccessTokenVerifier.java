@@ -39,7 +39,7 @@ final class AccessTokenVerifier {
      */
     void verifyNew(AccessToken token, List<URI> gatewayAddresses) {
         List<TransactionSignature> signatures = token.signatures();
-        requireInTime(token, ledger.now());
+        requireInTime(token, ledger.hostTime());
         requireSigned(token, signatures.subList(0, 1), gatewayAddresses);
         requireCurrentKeys(token);
         if (signatures.size() > 1) {
@@ -53,7 +53,7 @@ final class AccessTokenVerifier {
      * @throws HttpProblem if the token is no longer valid
      */
     void verifyAgain(AccessToken token) {
-        requireInTime(token, ledger.now());
+        requireInTime(token, ledger.hostTime());
         requireCurrentKeys(token);
     }
 

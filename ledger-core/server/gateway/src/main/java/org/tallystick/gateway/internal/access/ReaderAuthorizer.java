@@ -112,7 +112,7 @@ public final class ReaderAuthorizer implements RequestAuthorizer {
     public boolean hasSession(GatewayRequest head) {
         return sessionOf(head)
                 .filter(session -> !session.payer().isAnonymous())
-                .filter(session -> ledger.now().isBefore(session.token().until()))
+                .filter(session -> ledger.hostTime().isBefore(session.token().until()))
                 .isPresent();
     }
 
@@ -273,7 +273,7 @@ public final class ReaderAuthorizer implements RequestAuthorizer {
 
     /** Evicts the sessions of expired tokens. */
     public void evictExpiredSessions() {
-        sessions.evictExpired(ledger.now());
+        sessions.evictExpired(ledger.hostTime());
     }
 
     /** @throws HttpProblem if the {@code Authorization} header is not an access token */

@@ -71,7 +71,7 @@ public final class DepositRoute {
         this.schemas = new ActiveSchemas(ledger);
         this.quotas = new GatewayDepositQuotas(
                 commitment -> attachments().isUnreferenced(commitment),
-                () -> ledger.now().toEpochMilli(),
+                () -> ledger.hostTime().toEpochMilli(),
                 caches);
     }
 

@@ -19,6 +19,7 @@ import org.tallystick.api.TransactionStatus;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.codec.StateKeys;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.gateway.internal.access.AccessScope;
 import org.tallystick.gateway.internal.access.ReaderAuthorizer;
@@ -304,7 +305,7 @@ public final class EncodedRoutes {
 
     /**
      * A client may sign a call again only once it has this proof. The request's valid signatures show that it may see the
-     * transaction that competed with its own.
+     * transaction that competed with its own, or the lane in which its own has expired.
      */
     private Bytes proveSequence(AuthorizedRequest request) throws MalformedException {
         WireCodec.SequenceSearch search =
@@ -313,19 +314,26 @@ public final class EncodedRoutes {
         if (!authorizer.isSignedBySender(EncodedTransaction.of(search.transaction()))) {
             throw HttpProblem.malformed("the transaction is not signed with the current keys of its sender");
         }
+        boolean hasExpired = ledger.head().timestamp().toEpochMilli() > own.validUntil();
         if (ledger.state().nextSequence(own.sender(), own.lane()).join() <= own.sequence()) {
-            return proofBody(new ProofResult.NotFinalYet("no final transaction has used the sequence number"));
+            Subject lane = new Subject.ValueOf(StateKeys.LEDGER, StateKeys.lane(own.sender(), own.lane()));
+            return proofBody(
+                    hasExpired
+                            ? prove(lane, search)
+                            : new ProofResult.NotFinalYet("no final transaction has used the sequence number"));
         }
         Hash ownId = TransactionCodec.id(own);
         Optional<Hash> user = ledger.chain().status(ownId).join() instanceof TransactionStatus.Final
                 ? Optional.of(ownId)
                 : findRival(search);
-        return proofBody(user.map(id -> new ProofRequest(
-                        new Subject.TransactionWith(id),
-                        search.proof().sinceEpoch(),
-                        search.proof().links()))
-                .map(wanted -> ledger.prove(wanted).join())
+        return proofBody(user.map(id -> prove(new Subject.TransactionWith(id), search))
                 .orElseGet(() -> new ProofResult.Unknown("the sequence number was not used in the blocks searched")));
+    }
+
+    private ProofResult prove(Subject subject, WireCodec.SequenceSearch search) {
+        return ledger.prove(new ProofRequest(
+                        subject, search.proof().sinceEpoch(), search.proof().links()))
+                .join();
     }
 
     private Optional<Hash> findRival(WireCodec.SequenceSearch search) {

@@ -96,7 +96,7 @@ public final class NodeRoutes {
     }
 
     private HealthReport report(Health health, Optional<List<FindingEntry>> findings) {
-        return new HealthReport(health.isRunning(), health.state(), findings, ledger.chainId(), ledger.now());
+        return new HealthReport(health.isRunning(), health.state(), findings, ledger.chainId(), ledger.hostTime());
     }
 
     private GatewayResponse metrics() {

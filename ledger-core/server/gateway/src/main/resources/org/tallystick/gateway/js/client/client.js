@@ -13,7 +13,7 @@ import { fetchProof, followBranch } from './proof-requests.js';
 import { basisOf, renewingTrust } from './proofs.js';
 import { BATCH, decodeParts, decodeRecord, provenSchema, revertMessage, rowKey, rowValue } from './records.js';
 import { ResumingStream } from './streams.js';
-import { Lanes, signAndSubmit, submitUntilFinal } from './submission.js';
+import { Lanes, LedgerTime, signAndSubmit, submitUntilFinal } from './submission.js';
 import { encodeCall } from './values.js';
 
 /** @import { Caller, QueryParameters } from './connection.js' */
@@ -193,6 +193,7 @@ export async function connect(url, options = {}) {
 export class Client {
   #connection;
   #lanes;
+  #time;
   #payment;
   #contracts;
 
@@ -224,6 +225,11 @@ export class Client {
     this.#connection = new Connection(this, () => this.#trustedSchemas.clear());
     this.#payment = payment;
     this.#lanes = new Lanes(genesis.config.lanes);
+    this.#time = new LedgerTime(
+      () => this.now(),
+      genesis,
+      () => this.#prove('epochs'),
+    );
     this.#contracts = contracts;
 
     bindMethods(this, Client.prototype);
@@ -380,7 +386,7 @@ export class Client {
     const schema = await this.#schemaThatFits(contract, (candidate) => checkCall(candidate, name, values));
     const call = encodeCall(schema, name, await withDeposits(this.#connection, schema, this.account, name, values));
     const draft = { contract, call, payment: this.#payment, idempotencyKey };
-    return this.#lanes.inFreeLane((lane) => signAndSubmit(this.#connection, this, { ...draft, lane }));
+    return this.#lanes.inFreeLane((lane) => signAndSubmit(this.#connection, this, this.#time, { ...draft, lane }));
   }
 
   /**

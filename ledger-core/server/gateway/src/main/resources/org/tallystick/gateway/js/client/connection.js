@@ -209,7 +209,8 @@ export class Connection {
       await discovery.then((response) => readBytes(response)).catch(() => null);
     }
     const audience = localAudiences.get(origin) ?? origin;
-    if (this.#token.audience !== audience || this.#token.validUntil - now() < MIN_TOKEN_LIFETIME_MILLIS) {
+    const left = this.#token.validUntil - now(); // more than its lifetime if the clock was set back
+    if (this.#token.audience !== audience || left < MIN_TOKEN_LIFETIME_MILLIS || left > TOKEN_LIFETIME_MILLIS) {
       const validUntil = now() + TOKEN_LIFETIME_MILLIS;
       const message = [tag('read1'), chainId, sizedText(audience), account, uint(U64, validUntil)];
       const signatures = await signWithAll(keys, message);
@@ -344,13 +345,13 @@ export class Connection {
    */
   async #request(path, content) {
     const body = isForm(content) ? content : content && toJson(content);
-    const deadline = Date.now() + TRANSIENT_TIMEOUT_MILLIS;
+    const deadline = performance.now() + TRANSIENT_TIMEOUT_MILLIS;
     for (;;) {
       try {
         return await this.requestOnce(path, body, timeoutFor(body));
       } catch (thrown) {
         const error = /** @type {LedgerError} */ (thrown);
-        if (!TRANSIENT_REASONS.includes(error.reason) || Date.now() >= deadline) {
+        if (!TRANSIENT_REASONS.includes(error.reason) || performance.now() >= deadline) {
           this.gaveUp(error);
           throw error;
         }

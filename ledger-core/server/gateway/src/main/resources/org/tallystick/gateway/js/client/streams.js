@@ -203,7 +203,7 @@ export class ResumingStream {
     const { signal } = this.#options;
     while (!signal?.aborted) {
       // Without a position the stream first polls for one, so that a failed connection skips nothing.
-      const mustPoll = this.#position == null || Date.now() < this.#pollUntil;
+      const mustPoll = this.#position == null || performance.now() < this.#pollUntil;
       const release = mustPoll ? null : await holdConnection(this.#connection.origin);
       const isHeld = release !== null;
       this.#millisToNextRequest = MIN_RECONNECT_MILLIS + RECONNECT_JITTER_MILLIS * Math.random();
@@ -270,7 +270,7 @@ export class ResumingStream {
     this.#isConnected = false;
     this.#options.onConnection?.(false, error);
     if (wasHeld && (error.silent || error.reason === 'BUSY')) {
-      this.#pollUntil = Date.now() + POLLING_PERIOD_MILLIS;
+      this.#pollUntil = performance.now() + POLLING_PERIOD_MILLIS;
     }
     if (!isTransient(error) || (error.reason === 'BEHIND' && this.#hasWaitedTooLongForNode())) {
       this.#connection.gaveUp(error);
@@ -279,7 +279,7 @@ export class ResumingStream {
   }
 
   #hasWaitedTooLongForNode() {
-    this.#behindSince ??= Date.now();
-    return Date.now() - this.#behindSince >= (this.#options.patience ?? DEFAULT_TIMEOUT_MILLIS);
+    this.#behindSince ??= performance.now();
+    return performance.now() - this.#behindSince >= (this.#options.patience ?? DEFAULT_TIMEOUT_MILLIS);
   }
 }

@@ -62,6 +62,44 @@ export function chooseValidUntil(suggested, now) {
   return now + Math.round(validity * (1 - VALIDITY_JITTER * Math.random()));
 }
 
+/**
+ * The time from which validity counts: the later of the client's clock and the latest block time that it has verified.
+ * With a time that is only reported, a gateway could obtain a transaction that is valid much later.
+ */
+export class LedgerTime {
+  #clock;
+  #proven;
+  #proveLatestBlock;
+
+  /**
+   * @param {() => number} clock in Unix milliseconds
+   * @param {Genesis} genesis
+   * @param {() => Promise<{time: string}>} proveLatestBlock
+   */
+  constructor(clock, genesis, proveLatestBlock) {
+    this.#clock = clock;
+    this.#proven = Date.parse(genesis.time);
+    this.#proveLatestBlock = proveLatestBlock;
+  }
+
+  /** @returns {number} in Unix milliseconds */
+  now() {
+    return Math.max(this.#clock(), this.#proven);
+  }
+
+  /**
+   * Returns whether the gateway proves a block after a time.
+   * @param {number} time in Unix milliseconds
+   */
+  async provesLaterThan(time) {
+    if (this.#proven <= time) {
+      const proof = await this.#proveLatestBlock().catch(() => null);
+      this.#proven = Math.max(this.#proven, proof ? Date.parse(proof.time) : 0);
+    }
+    return this.#proven > time;
+  }
+}
+
 /** An account's lane pool. Each lane has its own sequence numbers, so concurrent calls use separate lanes. */
 export class Lanes {
   #count;
@@ -98,13 +136,15 @@ export class Lanes {
 }
 
 /**
- * Signs a call with the lane's next sequence number, adds a fee if required, and resubmits it until it is final.
+ * Signs a call with the lane's next sequence number, adds a fee if required, and resubmits it until it is final. If
+ * ledger time proves to be past its expiry, it is signed once more with the same number, so that at most one can run.
  * @param {Connection} connection
- * @param {Pick<Caller, 'chainId' | 'account' | 'keys' | 'now'> & {genesis: Genesis}} caller
+ * @param {Pick<Caller, 'chainId' | 'account' | 'keys'> & {genesis: Genesis}} caller
+ * @param {LedgerTime} time
  * @param {{lane: number, contract: string, call: Uint8Array, payment: Payment, idempotencyKey?: string}} draft
  * @returns {Promise<FinalTransaction>}
  */
-export async function signAndSubmit(connection, caller, { lane, contract, call, payment, idempotencyKey }) {
+export async function signAndSubmit(connection, caller, time, { lane, contract, call, payment, idempotencyKey }) {
   const { chainId, account: sender, keys, genesis } = caller;
   const nextOfLane = () => connection.json(`/v1/accounts/${sender}/lanes/${lane}`);
   let next = await nextOfLane();
@@ -114,14 +154,33 @@ export async function signAndSubmit(connection, caller, { lane, contract, call, 
   if (offer?.fee && payment.confirm) {
     next = await nextOfLane(); // the user may have taken minutes
   }
-  const validUntil = chooseValidUntil(next.validUntil, caller.now());
-  const transaction = await signTransaction(
-    { chainId, lane: next.lane, sequence: next.sequence, validUntil, idempotencyKey, ...draft, ...offer },
-    keys,
-  );
-  if (offer?.fee && payment.sponsor) {
-    transaction.sponsorSignatures = await payment.sponsor.sign({ ...transaction });
+  const fields = { chainId, lane: next.lane, sequence: next.sequence, idempotencyKey, ...draft, ...offer };
+  const signAndSend = async (/** @type {number} */ validUntil) => {
+    const transaction = await signTransaction({ ...fields, validUntil }, keys);
+    if (offer?.fee && payment.sponsor) {
+      transaction.sponsorSignatures = await payment.sponsor.sign({ ...transaction });
+    }
+    return submitNew(connection, transaction);
+  };
+
+  const validUntil = chooseValidUntil(next.validUntil, time.now());
+  try {
+    return await signAndSend(validUntil);
+  } catch (error) {
+    const { outcome, reason } = /** @type {LedgerError} */ (error);
+    if (outcome !== 'rejected' || reason !== 'EXPIRED' || !(await time.provesLaterThan(validUntil))) {
+      throw error;
+    }
   }
+  return signAndSend(chooseValidUntil((await nextOfLane()).validUntil, time.now()));
+}
+
+/**
+ * Submits a transaction that has just been signed.
+ * @param {Connection} connection
+ * @param {SignedTransaction} transaction
+ */
+async function submitNew(connection, transaction) {
   const isSentOnce = fetchSendsOnce();
   if (!isSentOnce) {
     await checkBeforeSending(connection, transaction);
@@ -189,13 +248,13 @@ async function sendOnce(connection, { id, body, signatures, sponsorSignatures })
  * @returns {Promise<FinalTransaction>}
  */
 export async function submitUntilFinal(connection, transaction, { isNew }) {
-  const deadline = Date.now() + SUBMIT_TIMEOUT_MILLIS;
+  const deadline = performance.now() + SUBMIT_TIMEOUT_MILLIS;
   let isFirstAttempt = isNew;
   /** @type {LedgerError | undefined} */
   let delay;
   /** @type {LedgerError | undefined} */
   let rejection;
-  while (Date.now() < deadline) {
+  while (performance.now() < deadline) {
     try {
       const final = await sendOnce(connection, transaction);
       if (final) {

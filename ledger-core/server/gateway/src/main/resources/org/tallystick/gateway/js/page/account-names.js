@@ -2,7 +2,7 @@
 // their id. Any other name is chosen by a single party, so the id follows it in a style that a name cannot imitate.
 import { accountOf, safeText } from '../../tallystick.js';
 import { el, fill, link, short } from './elements.js';
-import { canBrowse, givenNames, hasProjection, isLimitedReader, session, shownSchema } from './session.js';
+import { canBrowse, givenNames, hasProjection, isLimitedReader, ledgerTime, session, shownSchema } from './session.js';
 import { phrase } from './texts.js';
 
 /** @import { Child } from './elements.js' */
@@ -158,7 +158,7 @@ async function findName(id, ofApplication) {
     const person = enrolment.value.person.slice(0, ID_LENGTH);
     return phrase('accountName.staff', { person, scope: enrolment.key.scope });
   }
-  const role = mainRole(await rowsOf('access', 'holders', id), session.status.health.time);
+  const role = mainRole(await rowsOf('access', 'holders', id), ledgerTime());
   if (organisation) {
     return role ? [organisation, ': ', role] : phrase('accountName.member', { organisation });
   }
@@ -170,13 +170,13 @@ async function findName(id, ofApplication) {
  * @param {string[]} ids
  */
 export async function lookUpNames(ids) {
-  const isDue = (/** @type {string} */ id) => !session.names.has(id) && (known.get(id)?.until ?? 0) < Date.now();
+  const isDue = (/** @type {string} */ id) => !session.names.has(id) && (known.get(id)?.until ?? 0) < performance.now();
   const due = [...new Set(ids)].filter(isDue).slice(0, MAX_LOOKUPS_AT_ONCE);
   if (due.length === 0) {
     return;
   }
-  const until = Date.now() + REMEMBER_MILLIS;
-  if (nodes.until < Date.now()) {
+  const until = performance.now() + REMEMBER_MILLIS;
+  if (nodes.until < performance.now()) {
     nodes = { accounts: await nodeAccounts().catch(() => nodes.accounts), until };
   }
   const ofApplication = await namesOfApplication(due);

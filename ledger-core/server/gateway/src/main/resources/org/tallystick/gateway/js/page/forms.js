@@ -6,7 +6,7 @@ import { el, facts, fill, link, note } from './elements.js';
 import { blockLink } from './formats.js';
 import { fieldsOf, withAssetOf } from './labels.js';
 import { newAccountCheck } from './new-accounts.js';
-import { isGovernor, lookUpAssetsIn, lookUpNamedAsset, session } from './session.js';
+import { isGovernor, ledgerTime, lookUpAssetsIn, lookUpNamedAsset, session } from './session.js';
 import { phrase, t } from './texts.js';
 import { detailsLink, sentence, show, story } from './values.js';
 
@@ -69,7 +69,7 @@ export async function proposeAll(records) {
   const proposal = {
     epoch: session.status.epoch,
     atHeight: 0,
-    validUntil: Date.parse(session.status.health.time) + PROPOSAL_LIFETIME_MILLIS,
+    validUntil: Date.parse(ledgerTime()) + PROPOSAL_LIFETIME_MILLIS,
     calls,
     reason: '',
     evidence: [],

@@ -90,6 +90,12 @@ export class OtherLedgerError extends LedgerError {
   }
 }
 
+/** Returns the time that contracts see: the later of the gateway's clock and the latest block's time. */
+export function ledgerTime() {
+  const { health, head } = session.status;
+  return Date.parse(head?.timestamp) > Date.parse(health.time) ? head.timestamp : health.time;
+}
+
 /** A browser that blocks cookies throws on every storage access, and a web view may have no storage. */
 export function hasStorage() {
   try {

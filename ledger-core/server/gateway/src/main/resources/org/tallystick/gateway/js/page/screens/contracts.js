@@ -4,7 +4,7 @@ import { live } from '../actions.js';
 import { badge, card, el, link, short } from '../elements.js';
 import { time } from '../formats.js';
 import { title } from '../labels.js';
-import { isBuiltIn, isGovernor, mayRead, session, shownSchema } from '../session.js';
+import { isBuiltIn, isGovernor, ledgerTime, mayRead, session, shownSchema } from '../session.js';
 import { findText, phrase, t } from '../texts.js';
 import { readVersions, pendingVersions } from '../versions.js';
 
@@ -27,7 +27,7 @@ function descriptionOf(contract) {
  */
 async function stopSentence(contract, call) {
   try {
-    await session.client.query('access', 'RequireRunning', { contract, call, at: session.status.health.time });
+    await session.client.query('access', 'RequireRunning', { contract, call, at: ledgerTime() });
     return null;
   } catch (error) {
     const { revert } = /** @type {LedgerError} */ (error);

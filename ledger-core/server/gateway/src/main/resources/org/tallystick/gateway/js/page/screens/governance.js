@@ -8,7 +8,7 @@ import { duration, number, time } from '../formats.js';
 import { send } from '../forms.js';
 import { isSameJson } from '../proofs.js';
 import { proposedRelease } from '../releases.js';
-import { isGovernor, lookUpAssetsIn, read, session, shownSchema } from '../session.js';
+import { isGovernor, ledgerTime, lookUpAssetsIn, read, session, shownSchema } from '../session.js';
 import { phrase, t } from '../texts.js';
 import { ABSENT, accountLinks, fields, sentence } from '../values.js';
 
@@ -135,7 +135,7 @@ function voteButtons(open, seen, result) {
 
 /** @param {OpenProposal} open */
 function isDelayed({ runsFrom }) {
-  return runsFrom != null && Date.parse(runsFrom) > Date.parse(session.status.health.time);
+  return runsFrom != null && Date.parse(runsFrom) > Date.parse(ledgerTime());
 }
 
 /**
