@@ -19,8 +19,8 @@ import org.tallystick.model.SignedTransaction;
  * Thread-safe. Methods do not block unless documented otherwise;
  * {@link #close()} does, and futures then fail with {@link LedgerClosedException}.
  *
- * <p>Up to 1,000 callbacks and listeners may block concurrently without delaying others. A warning identifies any that has not
- * returned after five seconds. Inside a callback, compose futures or wait with a timeout.
+ * <p>Callbacks and listeners may block, also on the ledger's futures. While 1,000 are blocked, further ones wait; the ledger, its
+ * services and what the blocked ones wait for do not. A warning identifies any that has not returned after five seconds.
  */
 public interface Ledger extends LedgerClient {
     /** The id of this node on the network. */

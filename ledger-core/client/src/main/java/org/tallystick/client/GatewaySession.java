@@ -16,6 +16,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.query.CallbackDispatcher;
 import org.tallystick.internal.query.CheckedSchemas;
 import org.tallystick.internal.remote.WireCodec;
+import org.tallystick.internal.runtime.Completion;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
@@ -60,9 +61,10 @@ final class GatewaySession implements AutoCloseable {
                 (thread, failure) -> LOG.error("unexpected failure on {}", thread.getName(), failure),
                 settings.clock(),
                 SystemRuntime.DRAIN_TIMEOUT);
-        this.callbacks = runtime.callbacks("callbacks");
+        Executor application = runtime.callbacks("callbacks");
+        this.callbacks = Completion.forLedgerSteps(application);
         this.listeners = runtime.callbacks("subscriptions"); // so that blocked listeners never delay responses
-        this.dispatcher = new CallbackDispatcher(callbacks);
+        this.dispatcher = new CallbackDispatcher(application);
         Executor requests = runtime.callbacks("requests"); // a signer may block
         this.transport = new HttpTransport(
                 runtime, requests, settings.tls(), settings.attemptTimeout().dividedBy(2));
@@ -168,6 +170,7 @@ final class GatewaySession implements AutoCloseable {
         return runtime;
     }
 
+    /** Runs the client's own steps behind the application's queued callbacks, unless those block. */
     Executor callbacks() {
         return callbacks;
     }

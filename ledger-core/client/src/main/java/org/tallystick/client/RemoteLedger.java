@@ -151,7 +151,7 @@ public final class RemoteLedger implements LedgerClient {
      */
     @Override
     public CompletableFuture<SubmitResult> submitForOutcome(SignedTransaction transaction) {
-        return signing.submitSigned(transaction);
+        return session.dispatcher().handOver(() -> signing.submitSigned(transaction));
     }
 
     /**

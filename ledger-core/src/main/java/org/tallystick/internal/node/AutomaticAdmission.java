@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.tallystick.api.CallBatch;
 import org.tallystick.api.Health;
@@ -26,6 +27,7 @@ import org.tallystick.internal.execution.WritePermissions;
 import org.tallystick.internal.node.GatekeeperAccounts.Gatekeeper;
 import org.tallystick.internal.query.CallDeadline;
 import org.tallystick.internal.query.SenderAdmission;
+import org.tallystick.internal.runtime.Completion;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.SignedTransaction;
@@ -49,6 +51,7 @@ final class AutomaticAdmission implements SenderAdmission {
 
     private final LedgerNode ledger;
     private final NodeSupervisor supervisor;
+    private final Executor rounds;
     private final boolean hasMembers;
     private final AccountValidator senders;
     private final Map<AccountId, AdmissionRequest> waiting = new LinkedHashMap<>(); // guarded by this
@@ -57,6 +60,7 @@ final class AutomaticAdmission implements SenderAdmission {
     AutomaticAdmission(LedgerNode ledger, NodeSupervisor supervisor) {
         this.ledger = ledger;
         this.supervisor = supervisor;
+        this.rounds = Completion.forLedgerSteps(supervisor.callbacks());
         this.senders = new AccountValidator(() -> ledger.config().parameters(), /* membersOnly= */ true);
         Genesis genesis = supervisor.node().genesis();
         this.hasMembers = genesis.lists(MembersContract.ID) && genesis.lists(AccessContract.ID);
@@ -110,7 +114,7 @@ final class AutomaticAdmission implements SenderAdmission {
         }
         waiting.put(request.account, request);
         if (!isRoundActive) {
-            supervisor.callbacks().execute(this::runRound);
+            rounds.execute(this::runRound);
             isRoundActive = true;
         }
         return request.done;
@@ -136,7 +140,7 @@ final class AutomaticAdmission implements SenderAdmission {
                                 }
                                 runRound();
                             },
-                            supervisor.callbacks());
+                            rounds);
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.tallystick.api.StoreCorruption;
+import org.tallystick.internal.runtime.Completion;
 import org.tallystick.support.ThrottledLogger;
 
 /** Notifies the application's listeners of store corruption, one change at a time. Thread-safe. */
@@ -17,7 +18,7 @@ final class CorruptionListeners implements Consumer<StoreCorruption> {
 
     CorruptionListeners(List<Consumer<StoreCorruption>> listeners, Executor callbacks) {
         this.listeners = listeners;
-        this.callbacks = callbacks;
+        this.callbacks = Completion.forBackgroundTasks(callbacks);
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.tallystick.api.Health;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.internal.query.RetryDelays;
+import org.tallystick.internal.runtime.Completion;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -40,7 +41,7 @@ final class HealthWatch {
             TaskWarnings warnings,
             Supplier<Health> health) {
         this.runtime = runtime;
-        this.callbacks = callbacks;
+        this.callbacks = Completion.forBackgroundTasks(callbacks);
         this.retryDelays = retryDelays;
         this.warnings = warnings;
         this.health = health;

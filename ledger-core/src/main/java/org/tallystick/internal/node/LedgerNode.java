@@ -43,6 +43,7 @@ import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.internal.query.SigningAccountClient;
 import org.tallystick.internal.query.SigningBackend;
 import org.tallystick.internal.remote.PositionToken;
+import org.tallystick.internal.runtime.Completion;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
@@ -83,7 +84,8 @@ final class LedgerNode implements Ledger {
 
     @Override
     public CompletableFuture<SubmitResult> submitForOutcome(SignedTransaction transaction) {
-        return lanes.watch(transaction.body(), admit(transaction, Optional.empty()));
+        return Completion.handOver(
+                supervisor.callbacks(), () -> lanes.watch(transaction.body(), admit(transaction, Optional.empty())));
     }
 
     /** Not tracked by the lanes: rejecting a forged copy would release the lane of a pending call. */

@@ -651,6 +651,7 @@ public final class NodeSupervisor {
         }
         warnings.addAll(subscriptions.warnings());
         warnings.addAll(taskWarnings.list());
+        warnings.addAll(SystemRuntime.callbackWarningsOf(runtime));
         findings.addAll(Findings.notices(warnings));
         return findings;
     }

@@ -8,6 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.tallystick.api.LedgerClosedException;
+import org.tallystick.internal.runtime.Completion;
 
 /**
  * Creates and tracks all pending futures returned to the application, so that its code runs only on callback threads. They
@@ -61,10 +62,11 @@ public final class CallbackDispatcher {
         if (found.isDone()) {
             return found;
         }
-        CompletableFuture<T> future = new CompletableFuture<>();
+        Completion completion = new Completion(callbacks);
+        CompletableFuture<T> future = completion.newFuture();
         Runnable giveUp = () -> unknown.accept(future, closeReason);
         synchronized (open) {
-            open.put(future, giveUp);
+            open.put(future, () -> completion.submit(giveUp));
         }
         if (closeReason != null && untrack(future)) {
             giveUp.run(); // safe on this thread, as the application does not have the future yet
@@ -72,17 +74,16 @@ public final class CallbackDispatcher {
         }
         found.whenComplete((value, fault) -> {
             if (isTracked(future)) {
-                callbacks.execute(() -> {
-                    if (fault == null) {
-                        future.complete(value);
-                    } else {
-                        future.completeExceptionally(fault);
-                    }
-                });
+                completion.complete(future, value, fault);
                 untrack(future); // last, so that a shutdown completes it if there was no memory for the task
             }
         });
         return future;
+    }
+
+    /** Starts work that ends by itself when the node closes, and whose steps never wait for the application's callbacks. */
+    public <T> CompletableFuture<T> handOver(Supplier<CompletableFuture<T>> work) {
+        return Completion.handOver(callbacks, work);
     }
 
     private boolean isTracked(CompletableFuture<?> future) {
@@ -108,7 +109,7 @@ public final class CallbackDispatcher {
     public void shutDown(RuntimeException reason) {
         closeReason = reason;
         synchronized (open) {
-            open.values().forEach(callbacks::execute);
+            open.values().forEach(Runnable::run);
             open.clear();
         }
     }

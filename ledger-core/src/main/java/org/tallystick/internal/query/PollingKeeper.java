@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.tallystick.api.CallOutcome;
 import org.tallystick.contract.Call;
+import org.tallystick.internal.runtime.Completion;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.support.BackgroundTask;
@@ -62,7 +63,10 @@ public final class PollingKeeper implements AutoCloseable {
         RetryPolicy policy = RetryPolicy.of(Backoff.fixed(every), "submits a keeper's due calls")
                 .withTolerance(failure -> TOLERATED_FAILURES)
                 .withSanitizer(SafeText::thrown);
-        this.task = BackgroundTask.builder(policy, environment.runtime()::scheduleRoutine, environment.callbacks())
+        this.task = BackgroundTask.builder(
+                        policy,
+                        environment.runtime()::scheduleRoutine,
+                        Completion.forBackgroundTasks(environment.callbacks()))
                 .reportTo(environment.warnings())
                 .buildAsync(this::round);
     }

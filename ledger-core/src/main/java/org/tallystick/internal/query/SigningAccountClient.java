@@ -122,9 +122,13 @@ public record SigningAccountClient(
     @Override
     public <R> CompletableFuture<CallOutcome<R>> callForOutcome(Call<R> call) {
         ContractCodecs codecs = ResolvedCodecs.of(List.of(call), backend.codecs());
-        return afterDeposits(List.of(call), () -> callForOutcome(contractOf(call), encode(call)))
+        return handOver(() -> afterDeposits(List.of(call), () -> callForOutcome(contractOf(call), encode(call))))
                 .exceptionally(SigningAccountClient::resultOf)
                 .thenApply(result -> new CallOutcome<>(result, call, codecs));
+    }
+
+    private <T> CompletableFuture<T> handOver(Supplier<CompletableFuture<T>> work) {
+        return retryDelays.dispatcher().handOver(work);
     }
 
     private ContractId contractOf(Call<?> call) {
@@ -145,7 +149,7 @@ public record SigningAccountClient(
             throw new IllegalArgumentException(
                     "an idempotency key names one call; send each with its own key, or all as a CallBatch");
         }
-        return callInOrder(List.copyOf(calls), new ArrayList<>());
+        return handOver(() -> callInOrder(List.copyOf(calls), new ArrayList<>()));
     }
 
     /** Sends the next calls that have no result yet, and continues while all succeed. */
@@ -281,7 +285,8 @@ public record SigningAccountClient(
 
     @Override
     public CompletableFuture<SubmitResult> callForOutcome(ContractId contract, Bytes call) {
-        return call(contract, call, lanes.deadline(validity)).exceptionally(SigningAccountClient::resultOf);
+        return handOver(() -> call(contract, call, lanes.deadline(validity)))
+                .exceptionally(SigningAccountClient::resultOf);
     }
 
     /** A call that was rejected before it was sent has an outcome too. */
@@ -296,9 +301,9 @@ public record SigningAccountClient(
     public CompletableFuture<SignedTransaction> signTransaction(ContractId contract, Bytes call) {
         // It may be submitted anywhere, so its sender is admitted now. If this node cannot do that, another gatekeeper
         // may.
-        return sign(contract, call, lanes.deadline(validity), Optional.empty())
+        return handOver(() -> sign(contract, call, lanes.deadline(validity), Optional.empty())
                 .thenCompose(signed ->
-                        backend.admission().beforeSending(signed, signers).handle((admitted, failure) -> signed));
+                        backend.admission().beforeSending(signed, signers).handle((admitted, failure) -> signed)));
     }
 
     private CompletableFuture<SignedTransaction> sign(

@@ -14,6 +14,7 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.contract.store.StoreRecords;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.runtime.HeapBudget;
+import org.tallystick.internal.runtime.Requester;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -102,6 +103,10 @@ final class WriteQueues {
         if (result.isDone()) {
             return result; // closed
         }
+        return Requester.asLedger(() -> enqueue(key, write, result));
+    }
+
+    private CompletableFuture<Object> enqueue(Key key, QueuedWrite write, CompletableFuture<Object> result) {
         if (!canPin(key)) {
             if (hasOverduePin()) {
                 var unused = probe.send(write.client);

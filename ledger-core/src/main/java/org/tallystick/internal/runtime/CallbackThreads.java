@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.tallystick.internal.runtime.TaskQueue.Worker;
 import org.tallystick.support.ThrottledLogger;
@@ -12,7 +13,7 @@ import org.tallystick.support.ThrottledLogger;
 /**
  * Executor for application callbacks, which may block indefinitely. One thread drains the queue. If two consecutive watchdog
  * checks find it in the same task while others are queued, a new thread replaces it. Each blocked task therefore costs one
- * thread, and non-blocking tasks run sequentially.
+ * thread, and non-blocking tasks run sequentially. What the blocked tasks may be waiting for takes the {@link CallbackBypass}.
  */
 final class CallbackThreads implements Executor {
     private static final ThrottledLogger LOG = ThrottledLogger.of(CallbackThreads.class);
@@ -38,16 +39,20 @@ final class CallbackThreads implements Executor {
     private final Tenant tenant;
     private final TaskQueue queue;
     private final int maxThreads;
+    private final CallbackBypass bypass;
     private Map<Worker, RunningTask> runningTasks = Map.of(); // guarded by this
     private volatile boolean watched; // written under this
     private long checkInterval; // guarded by this; in milliseconds
-    private boolean full; // guarded by this
+    private boolean isHoldingUp; // guarded by this; whether the last check found tasks queued behind a blocked one
+    private volatile boolean full; // written under this
+    private long fullSince; // guarded by this
 
     /** @param maxThreads the thread limit; if this many tasks block, queued tasks wait until one returns */
-    CallbackThreads(Tenant tenant, TaskQueue queue, int maxThreads) {
+    CallbackThreads(Tenant tenant, TaskQueue queue, int maxThreads, CallbackBypass bypass) {
         this.tenant = tenant;
         this.queue = queue;
         this.maxThreads = maxThreads;
+        this.bypass = bypass;
     }
 
     /** A running task observed by the watchdog. */
@@ -66,10 +71,22 @@ final class CallbackThreads implements Executor {
 
     @Override
     public void execute(Runnable task) {
+        if (task instanceof Completion completion && completion.waiter(true) != null && onAwaited(completion)) {
+            return;
+        }
         queue.execute(task);
         if (!watched) {
             watch();
         }
+    }
+
+    /** Called when a completion for this executor has a waiter. Returns whether it has moved to the bypass at once. */
+    boolean onAwaited(Completion completion) {
+        if (full) {
+            return bypass.move(completion);
+        }
+        bypass.add(completion);
+        return false;
     }
 
     private synchronized void watch() {
@@ -81,7 +98,22 @@ final class CallbackThreads implements Executor {
 
     private void scheduleCheck(long millis) {
         checkInterval = millis;
-        var unused = tenant.threads().schedule(Duration.ofMillis(millis), this::checkAndReschedule);
+        var unused = tenant.threads().schedule(Duration.ofMillis(millis), this::check);
+    }
+
+    private void check() {
+        checkAndReschedule();
+        bypassIfHoldingUp();
+    }
+
+    /** Not under the lock, since the pools of a bypass submit to each other. */
+    private void bypassIfHoldingUp() {
+        synchronized (this) {
+            if (!isHoldingUp) {
+                return;
+            }
+        }
+        bypass.moveAwaited(full);
     }
 
     private synchronized void checkAndReschedule() {
@@ -123,10 +155,20 @@ final class CallbackThreads implements Executor {
         boolean wasFull = full;
         boolean isHeldBack = blocked != null && isCpuSaturated(now);
         full = blocked != null && (isHeldBack || found.size() >= maxThreads || !queue.replaceBlocked(blocked));
+        isHoldingUp = blocked != null;
+        fullSince = wasFull && !isHeldBack ? fullSince : now;
         if (full && !wasFull && !isHeldBack) {
             LOG.error("{} application callbacks are blocked; all others wait until one returns", found.size());
         }
         return blocked != null && !full;
+    }
+
+    /** Returns a health warning if for some time no thread has been left for the queued callbacks. */
+    synchronized Optional<String> warning() {
+        return full && SystemRuntime.now() - fullSince >= WARN_NANOS
+                ? Optional.of(runningTasks.size() + " callbacks of the application are blocked, and " + queue.waiting()
+                        + " more cannot start until one returns. The log shows where they wait.")
+                : Optional.empty();
     }
 
     /** More threads for CPU-bound tasks, such as long queries, would only take CPU time from other tenants. */
@@ -184,8 +226,9 @@ final class CallbackThreads implements Executor {
         return queue.workers().stream().anyMatch(worker -> worker.task() == null);
     }
 
-    private synchronized boolean isStuck() {
+    private boolean isStuck() {
         replaceBlockedThread();
+        bypassIfHoldingUp();
         return full || queue.isStarved();
     }
 

@@ -121,6 +121,15 @@ public final class SystemRuntime implements NodeRuntime {
         return runtime instanceof SystemRuntime system ? system.owner.logScope() : new LogScope(runtime::nanoTime);
     }
 
+    /** Returns a health warning for each callback executor of a runtime that has no thread left. */
+    public static List<String> callbackWarningsOf(NodeRuntime runtime) {
+        return runtime instanceof SystemRuntime system
+                ? system.callbackExecutors().stream()
+                        .flatMap(executor -> executor.warning().stream())
+                        .toList()
+                : List.of();
+    }
+
     /** Returns the logger of an object that is called {@linkplain ThrottledLogger#forAnyThread on any thread}. */
     public static ThrottledLogger newLogger(Class<?> owner) {
         return ThrottledLogger.of(owner).forAnyThread(SystemRuntime::now);
@@ -169,8 +178,13 @@ public final class SystemRuntime implements NodeRuntime {
 
     @Override
     public Executor callbacks(String name) {
+        return newCallbackThreads(
+                name, new CallbackBypass((suffix, bypass) -> newCallbackThreads(name + suffix, bypass)));
+    }
+
+    private CallbackThreads newCallbackThreads(String name, CallbackBypass bypass) {
         TaskQueue queue = new TaskQueue(owner, name, Kind.CALLBACKS, callbackThreads);
-        CallbackThreads made = new CallbackThreads(tenant, queue, MAX_BLOCKED);
+        CallbackThreads made = new CallbackThreads(tenant, queue, MAX_BLOCKED, bypass);
         synchronized (lock) {
             callbacks.add(made);
             if (closed) {
@@ -293,15 +307,21 @@ public final class SystemRuntime implements NodeRuntime {
                 stopping.forEach(queue -> queue.others().forEach(this::reportStuck));
             }
         }
-        List<CallbackThreads> last; // last, as the others may have submitted tasks to them
-        synchronized (lock) {
-            last = List.copyOf(callbacks);
+        // Last, as the others may have submitted tasks to them. Closing one may add the pools of its bypass.
+        for (int i = 0; i < callbackExecutors().size(); i++) {
+            CallbackThreads executor = callbackExecutors().get(i);
+            executor.close();
+            stopping.add(executor.queue());
         }
-        last.forEach(CallbackThreads::close);
-        last.forEach(closedOne -> stopping.add(closedOne.queue()));
         stopping.addAll(supervisor.close());
         tenant.closed(this, stopping);
         owner.logScope().detach(this);
+    }
+
+    private List<CallbackThreads> callbackExecutors() {
+        synchronized (lock) {
+            return List.copyOf(callbacks);
+        }
     }
 
     private static boolean awaitTermination(List<TaskQueue> stopped, Duration timeout) {

@@ -183,6 +183,7 @@ final class TaskQueue implements Executor {
         try {
             thread.setName(owner.name() + "/" + name + (kind == Kind.SERIAL ? "" : "-" + number));
             thread.setContextClassLoader(owner.loader());
+            Requester.enter(Requester.SERVICE);
             while (awaitTask(worker)) {
                 owner.runner().accept(worker.task);
                 worker.task = null;
@@ -282,6 +283,7 @@ final class TaskQueue implements Executor {
         }
         try {
             worker.thread.setContextClassLoader(owner.loader());
+            Requester.enter(Requester.SERVICE);
             owner.logScope().run(() -> owner.runner().accept(task));
         } finally {
             unregister(worker);

@@ -33,9 +33,10 @@ class CallbackThreadsTest {
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
     private final List<Integer> startedTasks = new CopyOnWriteArrayList<>();
     private final CountDownLatch released = new CountDownLatch(1);
-    private final CallbackThreads callbacks = newCallbacks();
+    private final List<CallbackThreads> pools = new CopyOnWriteArrayList<>();
+    private final CallbackThreads callbacks = newCallbacks("", new CallbackBypass(this::newCallbacks));
 
-    private CallbackThreads newCallbacks() {
+    private CallbackThreads newCallbacks(String suffix, CallbackBypass bypass) {
         TaskQueue.Owner owner = new TaskQueue.Owner(
                 tenant,
                 "callbacks-under-test",
@@ -46,14 +47,16 @@ class CallbackThreadsTest {
                     task.run();
                 },
                 (thread, thrown) -> {});
-        return new CallbackThreads(
-                tenant, new TaskQueue(owner, "callbacks", TaskQueue.Kind.CALLBACKS, tenant.nodeThreads()), MAX_SIZE);
+        TaskQueue queue = new TaskQueue(owner, "callbacks" + suffix, TaskQueue.Kind.CALLBACKS, tenant.nodeThreads());
+        CallbackThreads pool = new CallbackThreads(tenant, queue, MAX_SIZE, bypass);
+        pools.add(pool);
+        return pool;
     }
 
     @AfterEach
     void end() {
         released.countDown();
-        callbacks.close();
+        pools.forEach(CallbackThreads::close);
         budget.close();
         await().until(() -> threads.stream().noneMatch(Thread::isAlive));
     }

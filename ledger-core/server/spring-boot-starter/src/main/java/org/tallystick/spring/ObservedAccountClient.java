@@ -145,7 +145,7 @@ record ObservedAccountClient(AccountClient delegate, LedgerClient ledger, CallOb
             stop(observation, e);
             throw e;
         }
-        CompletableFuture<T> observed = new CompletableFuture<>();
+        CompletableFuture<T> observed = sent.newIncompleteFuture(); // so that the ledger sees who waits for it
         var unused = sent.whenComplete((value, failure) -> {
             Runnable complete =
                     failure == null ? () -> observed.complete(value) : () -> observed.completeExceptionally(failure);

@@ -21,6 +21,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.runtime.Completion;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
@@ -151,8 +152,9 @@ public final class AttachmentService implements CustodianService {
         if (deposited.isDone()) {
             return deposited;
         }
-        CompletableFuture<T> response = new CompletableFuture<>();
-        deposited.whenCompleteAsync((value, failure) -> IoFutures.settle(response, value, failure), callbacks);
+        Completion completion = new Completion(callbacks);
+        CompletableFuture<T> response = completion.newFuture();
+        deposited.whenComplete((value, failure) -> completion.submit(() -> IoFutures.settle(response, value, failure)));
         return response;
     }
 

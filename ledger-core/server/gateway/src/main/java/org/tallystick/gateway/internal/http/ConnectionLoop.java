@@ -26,6 +26,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.internal.runtime.Requester;
 import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.Backoff;
 import org.tallystick.support.LogScope;
@@ -71,7 +72,8 @@ final class ConnectionLoop {
 
     ConnectionLoop(String threadName, LogScope logScope) {
         this.loop = newLoop(body -> {
-            Thread created = new FastThreadLocalThread(() -> logScope.run(body), threadName);
+            Thread created =
+                    new FastThreadLocalThread(() -> logScope.run(() -> Requester.runServiceThread(body)), threadName);
             created.setDaemon(true);
             thread = Optional.of(created);
             return created;
