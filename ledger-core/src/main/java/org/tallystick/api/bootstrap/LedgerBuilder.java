@@ -92,7 +92,7 @@ public final class LedgerBuilder {
     private final List<Hash> recoveries = new ArrayList<>();
     private Optional<Checkpoint> checkpoint = Optional.empty();
     private Optional<Duration> trustingPeriod = Optional.empty();
-    private SyncLimits syncLimits = SyncLimits.DEFAULT;
+    private Optional<SyncLimits> syncLimits = Optional.empty();
     private boolean autoRejoin = true;
     private boolean inStandby;
     private Clock clock = SystemRuntime.CLOCK;
@@ -394,12 +394,13 @@ public final class LedgerBuilder {
 
     /**
      * Sets the chain height above which an empty node seeks a snapshot while it executes blocks. It fetches the skipped blocks
-     * afterwards, as far as its retention covers them, but has no key history or historical state for them. Defaults to 1,000.
+     * afterwards, as far as its retention covers them, but has no key history or historical state for them.
+     * Defaults to 1,000 on a node that prunes. Any other executes all blocks, unless no peer has them.
      *
      * @param height at least 1; {@link Long#MAX_VALUE} to execute every block
      */
     public LedgerBuilder snapshotSyncAbove(long height) {
-        syncLimits = new SyncLimits(height);
+        syncLimits = Optional.of(new SyncLimits(height));
         return this;
     }
 
@@ -415,8 +416,8 @@ public final class LedgerBuilder {
     }
 
     /**
-     * Sets a trusted checkpoint, from {@link org.tallystick.api.LedgerGovernance#checkpoint} of a node that you trust. A node behind it syncs from
-     * a snapshot verified against the checkpoint, regardless of {@link #snapshotSyncAbove}, so former validators and governors
+     * Sets a trusted checkpoint, from {@link org.tallystick.api.LedgerGovernance#checkpoint} of a node that you trust. A node behind it accepts
+     * only blocks that lead to the checkpoint, or a snapshot that follows from it, so former validators and governors
      * cannot lead it onto a fork. Until then it does not participate in consensus. A store that conflicts with the checkpoint
      * fails to open. By default, a new node trusts the genesis.
      */
@@ -494,8 +495,7 @@ public final class LedgerBuilder {
                                 shared::load,
                                 logsContractStackTraces),
                         signatures,
-                        syncLimits
-                                .with(checkpoint)
+                        syncLimits.orElseGet(() -> SyncLimits.of(retention)).with(checkpoint)
                                 .withAutoRejoin(autoRejoin)
                                 .trustingFor(trustingPeriod.or(genesis::trustingPeriod)),
                         shared,

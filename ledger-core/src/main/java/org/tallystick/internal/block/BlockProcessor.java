@@ -1,5 +1,6 @@
 package org.tallystick.internal.block;
 
+import org.tallystick.internal.state.StateReads;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -295,7 +296,10 @@ public final class BlockProcessor {
         return tree.find(block).flatMap(validator.contracts()::missingAfter).isPresent();
     }
 
-    /** Stops the node if it lacks the versions needed to execute the successor of a final block. */
+    /** See {@link ContractResolver#canReplayUpTo}. */
+ boolean canReplayUpTo(BlockState head, StateReads later) { return validator.contracts().canReplayUpTo(head, later); }
+
+ /** Stops the node if it lacks the versions needed to execute the successor of a final block. */
     public void requireVersions(BlockState block) {
         validator.contracts().missingAfter(block).ifPresent(missing -> lifecycle.fail(missing.finding()));
     }

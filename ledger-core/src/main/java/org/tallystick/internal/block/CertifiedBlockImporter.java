@@ -1,5 +1,6 @@
 package org.tallystick.internal.block;
 
+import org.tallystick.internal.state.StateReads;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -94,7 +95,9 @@ public final class CertifiedBlockImporter implements BlockImporter {
     }
 
     @Override
-    public void install(Snapshot snapshot, List<TriePrefix> prefixes, Consumer<Result> done) {
+ public boolean canReplayUpTo(StateReads later) { return processor.canReplayUpTo(chain.head(), later); }
+
+ @Override public void install(Snapshot snapshot, List<TriePrefix> prefixes, Consumer<Result> done) {
         processor.onLedgerThread(() -> {
             // otherwise the chain has caught up in the meantime
             if (snapshot.header().height() > chain.head().height()) {

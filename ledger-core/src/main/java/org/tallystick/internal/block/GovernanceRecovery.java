@@ -22,7 +22,7 @@ import org.tallystick.support.ThrottledLogger;
 /**
  * Applies recovery certificates that are submitted locally or received from a peer during sync. A recovery must start from
  * exactly the last final block: it is rejected if the node has, or knows of, a higher final block. A recovery from a peer
- * requires the operator's consent; submitting one locally implies consent.
+ * requires the operator's consent; submitting one locally implies consent, and so does a checkpoint that descends from it.
  */
 public record GovernanceRecovery(
         Genesis genesis,
@@ -33,7 +33,7 @@ public record GovernanceRecovery(
         BlockCommitter committer,
         ConsensusEngine engine,
         LedgerClock clock,
-        LongSupplier knownFinal,
+        LongSupplier knownFinal, long checkpointHeight,
         RecoveryConsent consent) {
     private static final ThrottledLogger LOG = ThrottledLogger.of(GovernanceRecovery.class);
 
@@ -43,7 +43,7 @@ public record GovernanceRecovery(
             Optional<String> objection = certificate.statement().timestamp() > clock.now() + LedgerClock.MAX_AHEAD_MS
                     ? Optional.of("its time " + certificate.statement().timestamp()
                             + " is ahead of this node's clock; sign it again with the current time")
-                    : apply(certificate, submitted -> true);
+                    : apply(certificate, knownFinal.getAsLong(), submitted -> true);
             done.complete(objection
                     .<RecoveryResult>map(RecoveryResult.Rejected::new)
                     .orElseGet(() -> new RecoveryResult.Recovered(chain.head().ref())));
@@ -54,18 +54,18 @@ public record GovernanceRecovery(
     /** Runs on the ledger thread. Returns the rejection reason, if any. */
     Optional<String> apply(Bytes encoded) {
         Optional<RecoveryCertificate> certificate = RecoveryBlock.read(encoded);
-        return certificate.isEmpty()
-                ? Optional.of("it has no recovery certificate")
-                : apply(certificate.get(), consent::allows);
+        if (certificate.isEmpty()) { return Optional.of("it has no recovery certificate"); }
+ long height = chain.head().height();
+ return height < checkpointHeight // block sync then imports only the checkpoint's ancestors
+ ? apply(certificate.get(), height, vouchedFor -> true)
+ : apply(certificate.get(), knownFinal.getAsLong(), consent::allows);
     }
 
-    private Optional<String> apply(RecoveryCertificate certificate, Predicate<RecoveryNotice> isAccepted) {
+    private Optional<String> apply(RecoveryCertificate certificate, long finalHeight, Predicate<RecoveryNotice> isAccepted) {
         BlockState head = chain.head();
         Optional<String> objection = RecoveryBlock.rejectionReason(
                 certificate,
-                head,
-                knownFinal.getAsLong(),
-                genesis,
+                head, finalHeight, genesis,
                 config -> engine.require(config.validators(), config.parameters()),
                 verifier);
         if (objection.isPresent()) {

@@ -65,6 +65,11 @@ public record HistoryPage(MerkleFrontier before, List<Hash> blocks) {
                 .filter(page -> page.before.size() / SIZE == height / SIZE);
     }
 
+    /** Returns a block's hash in its stored page, which the caller must have authenticated. */
+    public static Optional<Hash> storedBlock(StoreReader store, long height) {
+        return read(store, height).flatMap(page -> page.block(height));
+    }
+
     /** Returns a block's hash in an authentic tree, if the stored pages lead down to it. */
     static Optional<Hash> blockIn(StoreReader store, MerkleFrontier tree, long height) {
         Optional<HistoryPage> page = lastOf(store, tree);
@@ -113,14 +118,16 @@ public record HistoryPage(MerkleFrontier before, List<Hash> blocks) {
 
     /** Returns whether this is the last page of a tree, which then authenticates both its blocks and {@link #before}. */
     public boolean isLastOf(MerkleFrontier tree) {
-        if (before.size() != tree.size() - blocks.size()) {
-            return false;
-        }
+        return before.size() == tree.size() - blocks.size() && after().equals(tree);
+    }
+
+    /** Returns the tree over this page's blocks and all earlier ones. */
+    public MerkleFrontier after() {
         MerkleFrontier after = before;
         for (Hash block : blocks) {
             after = after.append(BlockState.historyLeaf(block));
         }
-        return after.equals(tree);
+        return after;
     }
 
     Optional<Hash> block(long height) {

@@ -1,5 +1,8 @@
 package org.tallystick.internal.chain;
 
+import org.tallystick.model.Bytes;
+import org.tallystick.internal.state.StateReads;
+import org.tallystick.internal.state.StateRecords;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -52,6 +55,25 @@ public record SnapshotStagingArea(LedgerStore store) {
     public Optional<Integer> storedSize(TriePrefix prefix, Hash hash) {
         byte[] value = store.get(ColumnFamily.SNAPSHOT, key(prefix));
         return value != null && Hash.of(value, 0).equals(hash) ? Optional.of(value.length) : Optional.empty();
+    }
+
+    /** Returns the state that the chunks with these prefixes form. Each read decodes a whole chunk. */
+    public StateReads state(List<TriePrefix> prefixes) {
+        return key -> prefixes.stream()
+                .filter(prefix -> prefix.contains(key.hash()))
+                .flatMap(prefix -> get(prefix).entries().stream())
+                .filter(entry -> entry.key().equals(key.hash()))
+                .findFirst()
+                .map(SnapshotStagingArea::valueOf)
+                .orElse(null);
+    }
+
+    private static Bytes valueOf(StateChunk.Entry entry) {
+        try {
+            return StateRecords.valueIn(entry.record());
+        } catch (MalformedException e) {
+            throw ChainReader.corrupt("fetched state", e);
+        }
     }
 
     StateChunk get(TriePrefix prefix) {

@@ -65,7 +65,7 @@ final class NodeCode {
     ContractResolver load(LedgerStore store, BlockState head, NodeRuntime runtime) {
         Genesis genesis = config.genesis();
         LoadedVersions loaded =
-                new LoadedVersions(genesis, consent.with(store), config.code().loader());
+                new LoadedVersions(genesis, new ReplayConsent(consent.with(store), store), config.code().loader());
         ContractLog log = new AsyncContractLog(
                 runtime.callbacks("contract-log"),
                 runtime::nanoTime,

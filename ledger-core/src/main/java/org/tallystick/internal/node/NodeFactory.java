@@ -118,7 +118,7 @@ public final class NodeFactory {
 
     // The components, in creation order.
     private ContractResolver contracts;
-    private boolean skipsHistory;
+    private boolean seeksVersions;
     private NodeLifecycle lifecycle;
     private NodeRuntime runtime;
     private LedgerStore store;
@@ -230,11 +230,11 @@ public final class NodeFactory {
         opened.add(contracts);
         clock = new LedgerClock(runtime, () -> chain.head().header().timestamp());
         boolean lacksVersion = contracts.missingAfter(chain.head()).isPresent();
-        skipsHistory = supervisor
+        seeksVersions = supervisor
                 .code()
                 .snapshotFallback()
                 .shouldTryOnOpen(
-                        new SnapshotStagingArea(store).isJoining(chain.head().height()), lacksVersion, clock.now());
+                        new SnapshotStagingArea(store).isJoining(chain.head().height()), lacksVersion, chain.head().height(), clock.now());
         tree = new BlockTree(chain);
         LedgerConfig activeConfig = chain.head().epochInfo().config();
         List<Signer> keys = config.validatorKeys().stream()
@@ -348,7 +348,9 @@ public final class NodeFactory {
             }
 
             @Override
-            public void rejoin(DivergenceEvidence evidence, Optional<Duration> retryAfter) {
+ public boolean isBelowCheckpoint() { return synchronizer.isBelowCheckpoint(); }
+
+ @Override public void rejoin(DivergenceEvidence evidence, Optional<Duration> retryAfter) {
                 divergences.record(evidence);
                 synchronizer.skipBlock(
                         evidence.height(), supervisor.meters().rejoins.record(evidence.summary()), retryAfter);
@@ -401,8 +403,7 @@ public final class NodeFactory {
                 committer,
                 config.engine(),
                 clock,
-                () -> Math.max(known.get(), driver.status().finalHeight()),
-                supervisor.recoveries());
+                () -> Math.max(known.get(), driver.status().finalHeight()), syncLimits().checkpointHeight(), supervisor.recoveries());
         Consumer<Finding> forked = failure -> forkDetector.onConflictingBlock(failure, lifecycle::fail);
         synchronizer = new ChainSynchronizer(new ChainSynchronizer.Dependencies(
                 runtime,
@@ -429,7 +430,7 @@ public final class NodeFactory {
     }
 
     private SyncLimits syncLimits() {
-        return skipsHistory ? config.syncLimits().skippingHistory() : config.syncLimits();
+        return seeksVersions ? config.syncLimits().lackingVersion() : config.syncLimits();
     }
 
     private void repairStore() {
@@ -629,7 +630,7 @@ public final class NodeFactory {
                 new CallbackDispatcher(supervisor.callbacks()),
                 changes);
         whenActive(() -> startMaintenance(parts));
-        if (head.height() > 0 && !skipsHistory) {
+        if (head.height() > 0 && !seeksVersions) {
             processor.requireVersions(head);
         }
         return parts;

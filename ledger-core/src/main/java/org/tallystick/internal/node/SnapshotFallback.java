@@ -4,46 +4,52 @@ import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.sync.SyncLimits;
 
 /**
- * Lets a new node avoid consenting to every historical contract version. If it started with an empty store and meets code that
- * it does not run and that was activated before that start, it tries snapshot sync once. Only the active versions then need
- * consent, and no earlier code runs. Thread-safe.
+ * Lets a node that is catching up avoid consenting to every historical contract version. If it meets code that it does not run and
+ * that was activated before its start, it is replaced by a node that first downloads a snapshot. One that executes all blocks only
+ * learns the active versions from it. Any other installs it, if it has started with an empty store. Thread-safe.
  */
 final class SnapshotFallback {
     private final boolean allowsSnapshot;
+    private final boolean executesAll;
     private boolean isFirstNode = true;
-    /** In ledger time; the minimum value if the node had blocks or has already made its attempt. */
-    private long openedEmptyAt = Long.MIN_VALUE;
+    /** In ledger time; the minimum value if no further attempt is allowed. */
+    private long openedAt = Long.MIN_VALUE;
 
-    private boolean nextNodeSkips;
+    private long triedAtHeight = -1;
+    private boolean nextNodeTries;
 
     SnapshotFallback(SyncLimits limits) {
-        this.allowsSnapshot = limits.snapshotGap() < Long.MAX_VALUE;
+        this.allowsSnapshot = limits.snapshotGap() < Long.MAX_VALUE || limits.checkpoint().isPresent();
+        this.executesAll = limits.executesAll();
     }
 
     /**
-     * Returns whether a starting node should try snapshot sync instead of stopping for a missing version.
+     * Returns whether a starting node should download a snapshot instead of stopping for a missing version.
      *
      * @param now the current ledger time
      */
-    synchronized boolean shouldTryOnOpen(boolean isJoining, boolean lacksVersion, long now) {
-        if (isFirstNode && isJoining && allowsSnapshot) {
-            openedEmptyAt = now;
+    synchronized boolean shouldTryOnOpen(boolean isJoining, boolean lacksVersion, long height, long now) {
+        if (isFirstNode && (isJoining || executesAll) && allowsSnapshot) {
+            openedAt = now;
         }
-        boolean skips = nextNodeSkips || (allowsSnapshot && lacksVersion && isJoining);
+        boolean tries = nextNodeTries || (allowsSnapshot && lacksVersion && isJoining);
         isFirstNode = false;
-        nextNodeSkips = false;
-        return skips;
+        nextNodeTries = false;
+        triedAtHeight = tries ? height : triedAtHeight;
+        return tries;
     }
 
-    /** Returns whether a node that stopped for a missing version should be replaced by one that tries snapshot sync. */
+    /** Returns whether a node that stopped for a missing version should be replaced by one that downloads a snapshot. */
     synchronized boolean shouldTryAfterStop(NodeParts stopped) {
         BlockState head = stopped.chain().head();
-        if (head.header().timestamp() >= openedEmptyAt
-                || stopped.health().synchronizer().target() <= head.height()) {
+        boolean lacksCode = stopped.lifecycle().failure().flatMap(failure -> failure.detail("code")).isPresent();
+        if (head.header().timestamp() >= openedAt
+                || stopped.health().synchronizer().target() <= head.height()
+                || (executesAll && (!lacksCode || head.height() == triedAtHeight))) {
             return false;
         }
-        openedEmptyAt = Long.MIN_VALUE;
-        nextNodeSkips = true;
+        openedAt = executesAll ? openedAt : Long.MIN_VALUE;
+        nextNodeTries = true;
         return true;
     }
 }

@@ -1,5 +1,6 @@
 package org.tallystick.internal.sync;
 
+import org.tallystick.internal.state.StateReads;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -42,6 +43,16 @@ public interface BlockImporter {
 
     /** Hints that a block will be imported soon, so that checks can run ahead concurrently and be cached. */
     default void prepare(ProposedBlock block) {}
+
+    /**
+     * Shows a verified later state to a node that lacks the code for its next block. Consent to the versions that are active there
+     * covers the earlier ones. Called on the sync thread.
+     *
+     * @return false if the node can pass that block only by installing this state
+     */
+    default boolean canReplayUpTo(StateReads later) {
+        return false;
+    }
 
     /**
      * Installs the state after a block that is proven final.

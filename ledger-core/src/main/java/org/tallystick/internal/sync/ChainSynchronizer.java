@@ -117,6 +117,7 @@ public final class ChainSynchronizer {
 
     private final Dependencies dependencies;
     private final SnapshotSynchronizer snapshots;
+ private final Optional<CheckpointAncestry> ancestry; // if the node executes the blocks below a checkpoint
     private final Executor thread;
     private final ImportPipeline pipeline; // on the thread
     private final ValidatorLiveness liveness = new ValidatorLiveness();
@@ -144,7 +145,10 @@ public final class ChainSynchronizer {
         this.gossipQueue = new PeerTaskQueue(thread, MAX_WAITING_PER_PEER, MAX_GOSSIP_BYTES);
         this.responses = new PeerTaskQueue(thread, MAX_WAITING_PER_PEER, MAX_RESPONSE_BYTES);
         this.pipeline = new ImportPipeline(dependencies, thread, this::isFinal, scheduler, this::backOff, this::fetch);
-        this.snapshots = new SnapshotSynchronizer(dependencies, thread, claims, pipeline::isIdle, this::fetch);
+        this.ancestry = dependencies.limits().checkpoint()
+ .filter(checkpoint -> dependencies.limits().executesAll() && checkpoint.height() > dependencies.chain().head().height())
+ .map(checkpoint -> new CheckpointAncestry(dependencies, checkpoint, claims, this::later, this::fetch));
+ this.snapshots = new SnapshotSynchronizer(dependencies, thread, claims, ancestry, pipeline::isIdle, this::fetch);
     }
 
     public void connected(NodeId peer) {
@@ -210,7 +214,7 @@ public final class ChainSynchronizer {
         snapshots.skipBlock(height, delay, retryAfter);
     }
 
-    /** Whether this is a new node that expects a snapshot, so that the blocks which it executes meanwhile are dispensable. */
+    /** Whether this is a new node that is far behind, and may therefore skip a block that it cannot reproduce. */
     public boolean isJoining() {
         return snapshots.isJoining();
     }
@@ -288,11 +292,11 @@ public final class ChainSynchronizer {
 
     private void fetch() {
         credible = claims.credible(dependencies.config().get().validators());
-        snapshots.update();
-        if (snapshots.pausesImport()) {
-            return;
-        }
-        long target = claims.greatest(dependencies.chain().head().height());
+        ancestry.ifPresent(CheckpointAncestry::start);
+ snapshots.update(); if (snapshots.pausesImport()) { return; }
+ long claimed = claims.greatest(dependencies.chain().head().height());
+ // The blocks above a checkpoint must be certified by its validators.
+ long target = isBelowCheckpoint() ? Math.min(claimed, dependencies.limits().checkpointHeight()) : claimed;
         pipeline.next();
         scheduler
                 .blocking(pipeline.reach(), target, blocksPerRequest)
@@ -367,14 +371,17 @@ public final class ChainSynchronizer {
     }
 
     public void response(NodeId peer, byte[] payload) {
-        if (!snapshots.takeExpected(peer) && !requestedPeers.contains(peer)) {
+        boolean isAwaited = requestedPeers.contains(peer) || ancestry.filter(hashes -> hashes.awaits(peer)).isPresent();
+ if (!snapshots.takeExpected(peer) && !isAwaited) {
             return; // late or unsolicited
         }
         responses.add(peer, payload.length, () -> {
             Optional<DownloadScheduler.PendingRequest> request = scheduler.of(peer);
             try {
                 SyncCodec.Response response = SyncCodec.readResponse(payload);
-                if (response instanceof SyncCodec.BlocksMessage message) {
+                if (response.id() == CheckpointAncestry.REQUEST_ID && ancestry.isPresent()) {
+ ancestry.get().onResponse(response);
+ } else if (response instanceof SyncCodec.BlocksMessage message) {
                     if (request.isPresent() && message.id() == request.get().id()) {
                         accept(request.get(), message.blocks());
                     }
@@ -403,8 +410,11 @@ public final class ChainSynchronizer {
         if (range.first() != request.from()) {
             throw new MalformedException("blocks that were not requested");
         }
-        firstPart(range);
-        long nanos = Math.max(1, dependencies.runtime().nanoTime() - requestedAt.get(request.peer()));
+ if (ancestry.filter(hashes -> !hashes.admits(range)).isPresent()) {
+ failRequest(request, "its blocks do not lead to the checkpoint");
+ return;
+ }
+ firstPart(range); long nanos = Math.max(1, dependencies.runtime().nanoTime() - requestedAt.get(request.peer()));
         bestBytesPerSecond = Math.max(bestBytesPerSecond / 2, range.bytes() * 1_000_000_000L / nanos);
         if (nanos > HEDGE_DELAY.toNanos()) {
             claims.recordFault(request.peer()); // the next blocking range goes to another peer, which may be faster

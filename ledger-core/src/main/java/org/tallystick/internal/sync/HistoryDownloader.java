@@ -60,7 +60,12 @@ final class HistoryDownloader {
         }
     }
 
-    void onResponse(NodeId peer, SyncCodec.PartMessage message) {
+    /** Ends the download without running its callback. */
+ void cancel() {
+ ended = true;
+ }
+
+ void onResponse(NodeId peer, SyncCodec.PartMessage message) {
         if (ended || message.id() != REQUEST_ID || !requested.containsKey(peer)) {
             return;
         }

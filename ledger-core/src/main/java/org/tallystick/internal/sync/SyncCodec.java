@@ -38,7 +38,9 @@ final class SyncCodec {
     sealed interface Request {}
 
     /** A response to a request. */
-    sealed interface Response {}
+    sealed interface Response {
+ long id();
+ }
 
     record RequestMessage(long id, long from, int maxBlocks, boolean receipts) implements Request {}
 

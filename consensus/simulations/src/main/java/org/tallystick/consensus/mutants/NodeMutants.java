@@ -13,7 +13,7 @@ final class NodeMutants {
                     "one peer's height stops block sync",
                     new Edit(
                             CORE + "internal/sync/SnapshotSynchronizer.java",
-                            "(now.isJoin && dependencies.limits().skipsHistory())",
+                            "(now.isJoin && dependencies.limits().lacksVersion())",
                             "now.isJoin"),
                     new Edit(
                             CORE + "internal/sync/SnapshotDownloader.java",

@@ -50,7 +50,7 @@ public final class SoloLedger {
     private Storage storage = new InMemoryStorage();
     private Parameters parameters = Parameters.DEFAULT;
     private MempoolLimits limits = MempoolLimits.DEFAULT;
-    private SyncLimits syncLimits = SyncLimits.DEFAULT;
+    private SyncLimits syncLimits = SyncLimits.of(Retention.ARCHIVE);
     private Transport transport = new NoTransport();
     private RuntimeFactory runtime = SystemRuntime::new;
     private final List<Consumer<StoreCorruption>> onStoreCorruption = new ArrayList<>();

@@ -60,7 +60,7 @@ public final class LedgerNodes implements SimNodes {
 
     /** Returns nodes with the production sync settings, and the given value of {@code LedgerBuilder.autoRejoin}. */
     public LedgerNodes withAutoRejoin(boolean enabled) {
-        return new LedgerNodes(engine, tokens, parts -> SyncLimits.DEFAULT.withAutoRejoin(enabled));
+        return new LedgerNodes(engine, tokens, parts -> SyncLimits.of(parts.retention()).withAutoRejoin(enabled));
     }
 
     @Override
@@ -109,10 +109,21 @@ public final class LedgerNodes implements SimNodes {
                 custodian);
     }
 
-    /** An archive node without a checkpoint executes all blocks, and no node rejoins, so that every divergence is reported. */
+    /**
+     * No node rejoins, so that every divergence is reported. An archive node without a checkpoint executes all blocks. Of the others
+     * that keep all blocks, those with an even number have the default, and the rest ask for a snapshot.
+     */
     private static SyncLimits strictSyncLimits(Parts parts) {
-        return new SyncLimits(parts.retention().equals(Retention.ARCHIVE) ? Long.MAX_VALUE : Retention.MIN_BLOCKS)
-                .withAutoRejoin(false);
+        Retention retention = parts.retention();
+ if (retention.equals(Retention.ARCHIVE) && parts.checkpoint().isEmpty()) {
+ return new SyncLimits(Long.MAX_VALUE).withAutoRejoin(false);
+ }
+ SyncLimits limits = executesAll(parts.machine(), retention) ? SyncLimits.of(retention) : new SyncLimits(Retention.MIN_BLOCKS);
+ return limits.withAutoRejoin(false);
+ }
+
+ private static boolean executesAll(int machine, Retention retention) {
+ return retention.keepsAllBlocks() && machine % 2 == 0;
     }
 
     /** Cached, as creating it costs more than the rest of opening a node. */
