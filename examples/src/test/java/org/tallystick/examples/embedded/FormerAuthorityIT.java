@@ -178,11 +178,20 @@ class FormerAuthorityIT {
                     node.governance().acceptRecovery(id);
                 }
                 until(() -> Stream.of(byBlocks, bySnapshot, consenting)
-                        .allMatch(node -> node.head().equals(branch.head()))); }
- try (Ledger vouchedFor = fresh(cluster, 2, branch).checkpoint(branch.governance().checkpoint()).open()) {
- until(() -> vouchedFor.head().equals(branch.head()));
- assertThat(vouchedFor.keyValueStore("none").history("key").join().isTruncated()).as("it has executed the recovery block").isFalse();
- }
+                        .allMatch(node -> node.head().equals(branch.head())));
+            }
+            try (Ledger vouchedFor = fresh(cluster, 2, branch)
+                    .checkpoint(branch.governance().checkpoint())
+                    .open()) {
+                until(() -> vouchedFor.head().equals(branch.head()));
+                assertThat(vouchedFor
+                                .keyValueStore("none")
+                                .history("key")
+                                .join()
+                                .isTruncated())
+                        .as("it has executed the recovery block")
+                        .isFalse();
+            }
         }
     }
 

@@ -101,8 +101,10 @@ class JoinBySnapshotIT {
             long before = cluster.node(0).head().height();
             // Without a checkpoint, block sync would finish first on so short a chain.
             Checkpoint checkpoint = cluster.node(0).governance().checkpoint();
-            Ledger joined =
-                    cluster.start(4, builder -> builder.checkpoint(checkpoint).snapshotSyncAbove(1).contract(new Visits()));
+            Ledger joined = cluster.start(
+                    4,
+                    builder ->
+                            builder.checkpoint(checkpoint).snapshotSyncAbove(1).contract(new Visits()));
             List<Long> delivered = new CopyOnWriteArrayList<>();
             joined.chain().subscribe(0, block -> delivered.add(block.height()));
             await().atMost(Duration.ofSeconds(40)).until(() -> joined.head().height() >= before);

@@ -146,7 +146,8 @@ class RepairedStoreIT {
             change(cluster, ColumnFamily.BUCKETS); // is found at opening
             Ledger node = cluster.start(
                     3,
-                    builder -> builder.snapshotSyncAbove(1).checkpoint(cluster.node(0).governance().checkpoint()));
+                    builder -> builder.snapshotSyncAbove(1)
+                            .checkpoint(cluster.node(0).governance().checkpoint()));
             await().atMost(Duration.ofSeconds(60))
                     .until(() -> cluster.storage(3)
                                     .directory()

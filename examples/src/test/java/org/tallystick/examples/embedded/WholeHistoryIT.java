@@ -1,6 +1,5 @@
 package org.tallystick.examples.embedded;
 
-import org.tallystick.api.Retention;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Health;
 import org.tallystick.api.KeyHistory;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.Retention;
 import org.tallystick.examples.embedded.JoinBySnapshotIT.Till;
 import org.tallystick.model.Hash;
 import org.tallystick.node.cluster.LocalCluster;
@@ -64,25 +64,28 @@ class WholeHistoryIT {
     }
 
     @Test
- void aPeerWithTheBlocksBeatsASnapshotThatIsAlreadyDownloaded() {
- try (LocalCluster cluster = TokenLedger.in(directory).validators(1).observers(2).create()) {
- Ledger pruning = cluster.start(0, builder -> builder.retention(Retention.ofBlocks(Retention.MIN_BLOCKS)));
- cluster.start(1);
- cluster.awaitRunning();
- changeKey(pruning, CHANGES, 40);
- cluster.awaitSameHead();
- cluster.stop(1);
- pruning.operations().prune().join();
+    void aPeerWithTheBlocksBeatsASnapshotThatIsAlreadyDownloaded() {
+        try (LocalCluster cluster =
+                TokenLedger.in(directory).validators(1).observers(2).create()) {
+            Ledger pruning = cluster.start(0, builder -> builder.retention(Retention.ofBlocks(Retention.MIN_BLOCKS)));
+            cluster.start(1);
+            cluster.awaitRunning();
+            changeKey(pruning, CHANGES, 40);
+            cluster.awaitSameHead();
+            cluster.stop(1);
+            pruning.operations().prune().join();
 
- Ledger joining = cluster.start(2);
- await().atMost(Duration.ofMinutes(1)).until(() -> joining.health().describe().contains("snapshot: 100 %"));
- cluster.start(1);
+            Ledger joining = cluster.start(2);
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> joining.health().describe().contains("snapshot: 100 %"));
+            cluster.start(1);
 
- assertGetsWholeHistory(joining, pruning);
- }
- }
+            assertGetsWholeHistory(joining, pruning);
+        }
+    }
 
- @Test void consentToTheActiveVersionCoversReplayingTheEarlierOnes() {
+    @Test
+    void consentToTheActiveVersionCoversReplayingTheEarlierOnes() {
         try (LocalCluster cluster = TokenLedger.in(directory)
                 .validators(1)
                 .observers(3)

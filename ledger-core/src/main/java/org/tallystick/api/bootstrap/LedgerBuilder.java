@@ -495,7 +495,9 @@ public final class LedgerBuilder {
                                 shared::load,
                                 logsContractStackTraces),
                         signatures,
-                        syncLimits.orElseGet(() -> SyncLimits.of(retention)).with(checkpoint)
+                        syncLimits
+                                .orElseGet(() -> SyncLimits.of(retention))
+                                .with(checkpoint)
                                 .withAutoRejoin(autoRejoin)
                                 .trustingFor(trustingPeriod.or(genesis::trustingPeriod)),
                         shared,

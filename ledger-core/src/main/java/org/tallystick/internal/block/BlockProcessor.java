@@ -1,6 +1,5 @@
 package org.tallystick.internal.block;
 
-import org.tallystick.internal.state.StateReads;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -20,6 +19,7 @@ import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.LedgerThread;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.mempool.Mempool;
+import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.Parameters;
@@ -297,9 +297,11 @@ public final class BlockProcessor {
     }
 
     /** See {@link ContractResolver#canReplayUpTo}. */
- boolean canReplayUpTo(BlockState head, StateReads later) { return validator.contracts().canReplayUpTo(head, later); }
+    boolean canReplayUpTo(BlockState head, StateReads later) {
+        return validator.contracts().canReplayUpTo(head, later);
+    }
 
- /** Stops the node if it lacks the versions needed to execute the successor of a final block. */
+    /** Stops the node if it lacks the versions needed to execute the successor of a final block. */
     public void requireVersions(BlockState block) {
         validator.contracts().missingAfter(block).ifPresent(missing -> lifecycle.fail(missing.finding()));
     }

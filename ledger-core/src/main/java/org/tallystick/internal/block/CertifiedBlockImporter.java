@@ -1,6 +1,5 @@
 package org.tallystick.internal.block;
 
-import org.tallystick.internal.state.StateReads;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +14,7 @@ import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.KeyWrite;
 import org.tallystick.internal.health.Findings;
 import org.tallystick.internal.lifecycle.LedgerThread;
+import org.tallystick.internal.state.StateReads;
 import org.tallystick.internal.sync.BlockImporter;
 import org.tallystick.internal.trie.TriePrefix;
 import org.tallystick.model.Bytes;
@@ -95,9 +95,12 @@ public final class CertifiedBlockImporter implements BlockImporter {
     }
 
     @Override
- public boolean canReplayUpTo(StateReads later) { return processor.canReplayUpTo(chain.head(), later); }
+    public boolean canReplayUpTo(StateReads later) {
+        return processor.canReplayUpTo(chain.head(), later);
+    }
 
- @Override public void install(Snapshot snapshot, List<TriePrefix> prefixes, Consumer<Result> done) {
+    @Override
+    public void install(Snapshot snapshot, List<TriePrefix> prefixes, Consumer<Result> done) {
         processor.onLedgerThread(() -> {
             // otherwise the chain has caught up in the meantime
             if (snapshot.header().height() > chain.head().height()) {

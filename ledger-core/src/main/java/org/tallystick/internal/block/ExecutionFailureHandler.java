@@ -87,7 +87,8 @@ public final class ExecutionFailureHandler {
 
     /** Returns the time limit of a certified block that this node could skip; empty for any other block. */
     Optional<Duration> certifiedLimit(BlockCheck check, LedgerConfig config) {
-        if (!check.isCertified() || !(rejoinPolicy.isBelowCheckpoint() || rejoinPolicy.allowsRejoin(config.validators()))) {
+        if (!check.isCertified()
+                || !(rejoinPolicy.isBelowCheckpoint() || rejoinPolicy.allowsRejoin(config.validators()))) {
             return Optional.empty();
         }
         return Optional.of(limitOf(check, config));
@@ -145,8 +146,10 @@ public final class ExecutionFailureHandler {
 
     /** Built-in contracts are deterministic, so they never explain a difference. An exhausted heap reopens the node instead. */
     private boolean maySkip(BlockState parent, ExecutionTrace trace, Verdict verdict) {
-        boolean mayRejoin = trace.ranApplicationCode() && rejoinPolicy.allowsRejoin(parent.epochInfo().config().validators());
- return (mayRejoin || rejoinPolicy.isBelowCheckpoint()) && !difference(verdict).contains(OutOfMemoryError.class.getName());
+        boolean mayRejoin = trace.ranApplicationCode()
+                && rejoinPolicy.allowsRejoin(parent.epochInfo().config().validators());
+        return (mayRejoin || rejoinPolicy.isBelowCheckpoint())
+                && !difference(verdict).contains(OutOfMemoryError.class.getName());
     }
 
     /** Only final blocks have snapshots. Until block sync delivers the block as final, the validator stays in consensus. */

@@ -33,7 +33,8 @@ public record GovernanceRecovery(
         BlockCommitter committer,
         ConsensusEngine engine,
         LedgerClock clock,
-        LongSupplier knownFinal, long checkpointHeight,
+        LongSupplier knownFinal,
+        long checkpointHeight,
         RecoveryConsent consent) {
     private static final ThrottledLogger LOG = ThrottledLogger.of(GovernanceRecovery.class);
 
@@ -54,18 +55,23 @@ public record GovernanceRecovery(
     /** Runs on the ledger thread. Returns the rejection reason, if any. */
     Optional<String> apply(Bytes encoded) {
         Optional<RecoveryCertificate> certificate = RecoveryBlock.read(encoded);
-        if (certificate.isEmpty()) { return Optional.of("it has no recovery certificate"); }
- long height = chain.head().height();
- return height < checkpointHeight // block sync then imports only the checkpoint's ancestors
- ? apply(certificate.get(), height, vouchedFor -> true)
- : apply(certificate.get(), knownFinal.getAsLong(), consent::allows);
+        if (certificate.isEmpty()) {
+            return Optional.of("it has no recovery certificate");
+        }
+        long height = chain.head().height();
+        return height < checkpointHeight // block sync then imports only the checkpoint's ancestors
+                ? apply(certificate.get(), height, vouchedFor -> true)
+                : apply(certificate.get(), knownFinal.getAsLong(), consent::allows);
     }
 
-    private Optional<String> apply(RecoveryCertificate certificate, long finalHeight, Predicate<RecoveryNotice> isAccepted) {
+    private Optional<String> apply(
+            RecoveryCertificate certificate, long finalHeight, Predicate<RecoveryNotice> isAccepted) {
         BlockState head = chain.head();
         Optional<String> objection = RecoveryBlock.rejectionReason(
                 certificate,
-                head, finalHeight, genesis,
+                head,
+                finalHeight,
+                genesis,
                 config -> engine.require(config.validators(), config.parameters()),
                 verifier);
         if (objection.isPresent()) {

@@ -10,8 +10,10 @@ public interface RejoinPolicy {
     /** Returns whether this node may skip a block that these validators have certified. */
     boolean allowsRejoin(ValidatorSet validators);
 
- /** Returns whether the operator's checkpoint is ahead. It vouches for every result before it, so any block may be skipped. */
- default boolean isBelowCheckpoint() { return false; }
+    /** Returns whether the operator's checkpoint is ahead. It vouches for every result before it, so any block may be skipped. */
+    default boolean isBelowCheckpoint() {
+        return false;
+    }
 
     /**
      * Persists this node's result of a final block, and then starts snapshot sync to that block or a later one.

@@ -1,8 +1,5 @@
 package org.tallystick.internal.chain;
 
-import org.tallystick.model.Bytes;
-import org.tallystick.internal.state.StateReads;
-import org.tallystick.internal.state.StateRecords;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,8 +10,11 @@ import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.merkle.MerkleTree;
+import org.tallystick.internal.state.StateReads;
+import org.tallystick.internal.state.StateRecords;
 import org.tallystick.internal.trie.StateChunk;
 import org.tallystick.internal.trie.TriePrefix;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.proof.EpochTransition;
 import org.tallystick.spi.storage.ColumnFamily;

@@ -144,8 +144,11 @@ public final class ContractResolver implements AutoCloseable {
             attempt.contract().or(() -> replacedBy(version, versions, state)).ifPresent(found::add);
             if (attempt.contract().isEmpty()) {
                 // One consent, to the active version, suffices for a node that is catching up.
- ActiveVersion needed = attempt.problem().isEmpty() ? loaded.consent().successorOf(version).orElse(version) : version;
- missing.add(new MissingVersion(needed.name(), needed.version(), needed.since(), NOW, needed.code(), attempt.problem()));
+                ActiveVersion needed = attempt.problem().isEmpty()
+                        ? loaded.consent().successorOf(version).orElse(version)
+                        : version;
+                missing.add(new MissingVersion(
+                        needed.name(), needed.version(), needed.since(), NOW, needed.code(), attempt.problem()));
             }
         }
         Selection selection =
@@ -199,15 +202,17 @@ public final class ContractResolver implements AutoCloseable {
      *
      * @return false if that state has replaced a version that the block after the head needs, and that cannot be loaded here
      */
- public boolean canReplayUpTo(BlockState head, StateReads later) {
- loaded.consent().learnActiveVersions(later);
- return missingAfter(head)
- .filter(missing -> missing.problem().isPresent())
- .flatMap(missing -> loaded.consent().successorOf(new ActiveVersion(missing.name(), missing.version(), missing.code(), missing.height())))
- .isEmpty();
- }
+    public boolean canReplayUpTo(BlockState head, StateReads later) {
+        loaded.consent().learnActiveVersions(later);
+        return missingAfter(head)
+                .filter(missing -> missing.problem().isPresent())
+                .flatMap(missing -> loaded.consent()
+                        .successorOf(
+                                new ActiveVersion(missing.name(), missing.version(), missing.code(), missing.height())))
+                .isEmpty();
+    }
 
- /** Returns the contracts that execute the next block. Requires that none is {@link #missingAfter missing}. */
+    /** Returns the contracts that execute the next block. Requires that none is {@link #missingAfter missing}. */
     public ContractSet executing(BlockState parent) {
         Selection selection = reselect(parent);
         if (!selection.missing().isEmpty()

@@ -63,9 +63,13 @@ public final class LoadedVersions {
     /** Looks up code by hash in the genesis or a state, without executing it. */
     public Optional<ContractCode> code(Hash hash, StateReads state) {
         return Optional.ofNullable(ofGenesis.get(hash))
-                .or(() -> RegistryState.code(state.of(RegistryContract.ID), hash)).or(() -> consent.learnedCode(hash)); }
+                .or(() -> RegistryState.code(state.of(RegistryContract.ID), hash))
+                .or(() -> consent.learnedCode(hash));
+    }
 
- CodeConsent consent() { return consent; }
+    CodeConsent consent() {
+        return consent;
+    }
 
     /** Returns a version that is approved in the given state. Blocks while it is first loaded. */
     Attempt obtain(String name, int version, Hash hash, StateReads state) {

@@ -64,8 +64,10 @@ final class NodeCode {
      */
     ContractResolver load(LedgerStore store, BlockState head, NodeRuntime runtime) {
         Genesis genesis = config.genesis();
-        LoadedVersions loaded =
-                new LoadedVersions(genesis, new ReplayConsent(consent.with(store), store), config.code().loader());
+        LoadedVersions loaded = new LoadedVersions(
+                genesis,
+                new ReplayConsent(consent.with(store), store),
+                config.code().loader());
         ContractLog log = new AsyncContractLog(
                 runtime.callbacks("contract-log"),
                 runtime::nanoTime,

@@ -234,7 +234,10 @@ public final class NodeFactory {
                 .code()
                 .snapshotFallback()
                 .shouldTryOnOpen(
-                        new SnapshotStagingArea(store).isJoining(chain.head().height()), lacksVersion, chain.head().height(), clock.now());
+                        new SnapshotStagingArea(store).isJoining(chain.head().height()),
+                        lacksVersion,
+                        chain.head().height(),
+                        clock.now());
         tree = new BlockTree(chain);
         LedgerConfig activeConfig = chain.head().epochInfo().config();
         List<Signer> keys = config.validatorKeys().stream()
@@ -348,9 +351,12 @@ public final class NodeFactory {
             }
 
             @Override
- public boolean isBelowCheckpoint() { return synchronizer.isBelowCheckpoint(); }
+            public boolean isBelowCheckpoint() {
+                return synchronizer.isBelowCheckpoint();
+            }
 
- @Override public void rejoin(DivergenceEvidence evidence, Optional<Duration> retryAfter) {
+            @Override
+            public void rejoin(DivergenceEvidence evidence, Optional<Duration> retryAfter) {
                 divergences.record(evidence);
                 synchronizer.skipBlock(
                         evidence.height(), supervisor.meters().rejoins.record(evidence.summary()), retryAfter);
@@ -403,7 +409,9 @@ public final class NodeFactory {
                 committer,
                 config.engine(),
                 clock,
-                () -> Math.max(known.get(), driver.status().finalHeight()), syncLimits().checkpointHeight(), supervisor.recoveries());
+                () -> Math.max(known.get(), driver.status().finalHeight()),
+                syncLimits().checkpointHeight(),
+                supervisor.recoveries());
         Consumer<Finding> forked = failure -> forkDetector.onConflictingBlock(failure, lifecycle::fail);
         synchronizer = new ChainSynchronizer(new ChainSynchronizer.Dependencies(
                 runtime,

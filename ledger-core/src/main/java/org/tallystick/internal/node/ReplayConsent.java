@@ -1,26 +1,26 @@
 package org.tallystick.internal.node;
 
-import org.tallystick.model.AccountId;
-import org.tallystick.internal.chain.Backup;
-import org.tallystick.model.Bytes;
+import java.util.List;
+import java.util.Optional;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
-import org.tallystick.internal.execution.CodeConsent;
-import org.tallystick.spi.storage.ColumnFamily;
-import org.tallystick.model.ContractCode;
-import org.tallystick.internal.codec.ContractCodeCodec;
-import org.tallystick.model.Hash;
-import org.tallystick.spi.storage.LedgerStore;
-import java.util.List;
 import org.tallystick.codec.MalformedException;
-import java.util.Optional;
+import org.tallystick.contract.StateReader;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryState;
-import org.tallystick.contract.StateReader;
+import org.tallystick.contract.registry.Versions.ActiveVersion;
+import org.tallystick.internal.chain.Backup;
+import org.tallystick.internal.codec.ContractCodeCodec;
+import org.tallystick.internal.execution.CodeConsent;
 import org.tallystick.internal.state.StateReads;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
+import org.tallystick.model.Hash;
+import org.tallystick.spi.storage.ColumnFamily;
+import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.WriteBatch;
-import org.tallystick.contract.registry.Versions.ActiveVersion;
 
 /**
  * Extends the consent to a contract's active version to its earlier versions, which a node needs to replay old blocks. The active
@@ -29,12 +29,16 @@ import org.tallystick.contract.registry.Versions.ActiveVersion;
  * @param direct the operator's consent to single versions
  */
 record ReplayConsent(CodeConsent direct, LedgerStore store) implements CodeConsent {
-    private static final byte[] PREFIX = new CanonicalWriter(32).raw(Backup.CODE_CONSENT).raw(Bytes.utf8("/active/")).toArray();
+    private static final byte[] PREFIX = new CanonicalWriter(32)
+            .raw(Backup.CODE_CONSENT)
+            .raw(Bytes.utf8("/active/"))
+            .toArray();
 
     /** A released version that is active in some final state. */
     private record Learned(int version, long since, Hash code, List<AccountId> approvers) {
         byte[] encode() {
-            CanonicalWriter out = new CanonicalWriter(256).u32(version).u64(since).hash(code).u16(approvers.size());
+            CanonicalWriter out =
+                    new CanonicalWriter(256).u32(version).u64(since).hash(code).u16(approvers.size());
             approvers.forEach(approver -> out.hash(approver.hash()));
             return out.toArray();
         }
@@ -60,9 +64,10 @@ record ReplayConsent(CodeConsent direct, LedgerStore store) implements CodeConse
     public void learnActiveVersions(StateReads state) {
         StateReader registry = state.of(RegistryContract.ID);
         for (ActiveVersion active : RegistryState.versions(registry).active()) {
-            active.code().ifPresent(code -> RegistryState.approvers(registry, code)
-                    .map(approvers -> new Learned(active.version(), active.since(), code, approvers))
-                    .ifPresent(learned -> persist(active.name(), learned, registry)));
+            active.code()
+                    .ifPresent(code -> RegistryState.approvers(registry, code)
+                            .map(approvers -> new Learned(active.version(), active.since(), code, approvers))
+                            .ifPresent(learned -> persist(active.name(), learned, registry)));
         }
     }
 
@@ -70,7 +75,10 @@ record ReplayConsent(CodeConsent direct, LedgerStore store) implements CodeConse
         WriteBatch batch = new WriteBatch().put(ColumnFamily.META, key(Bytes.utf8(name)), active.encode());
         if (!direct.covers(name, active.version(), active.code(), active.approvers())) {
             RegistryState.code(registry, active.code())
-                    .ifPresent(code -> batch.put(ColumnFamily.META, codeKey(active.code()), code.encode().toArray()));
+                    .ifPresent(code -> batch.put(
+                            ColumnFamily.META,
+                            codeKey(active.code()),
+                            code.encode().toArray()));
         }
         store.commit(batch);
     }
@@ -78,12 +86,14 @@ record ReplayConsent(CodeConsent direct, LedgerStore store) implements CodeConse
     @Override
     public Optional<ActiveVersion> successorOf(ActiveVersion version) {
         return learnedAfter(version.name(), version.version())
-                .map(active -> new ActiveVersion(version.name(), active.version(), Optional.of(active.code()), active.since()));
+                .map(active -> new ActiveVersion(
+                        version.name(), active.version(), Optional.of(active.code()), active.since()));
     }
 
     @Override
     public Optional<ContractCode> learnedCode(Hash code) {
-        return read(codeKey(code), in -> ContractCodeCodec.decode(in.raw("code", in.remaining()))).filter(found -> found.hash().equals(code));
+        return read(codeKey(code), in -> ContractCodeCodec.decode(in.raw("code", in.remaining())))
+                .filter(found -> found.hash().equals(code));
     }
 
     private Optional<Learned> learnedAfter(String name, int version) {
@@ -93,9 +103,12 @@ record ReplayConsent(CodeConsent direct, LedgerStore store) implements CodeConse
     private <T> Optional<T> read(byte[] key, CanonicalReader.Part<T> part) {
         byte[] value = store.get(ColumnFamily.META, key);
         try {
-            return value == null ? Optional.empty() : Optional.of(CanonicalReader.whole(Bytes.wrap(value), "active version", part));
+            return value == null
+                    ? Optional.empty()
+                    : Optional.of(CanonicalReader.whole(Bytes.wrap(value), "active version", part));
         } catch (MalformedException e) {
-            throw new StorageException(StorageException.Kind.CORRUPT, "the record of an active version cannot be read", e);
+            throw new StorageException(
+                    StorageException.Kind.CORRUPT, "the record of an active version cannot be read", e);
         }
     }
 

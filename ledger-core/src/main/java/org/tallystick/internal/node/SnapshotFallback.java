@@ -19,7 +19,8 @@ final class SnapshotFallback {
     private boolean nextNodeTries;
 
     SnapshotFallback(SyncLimits limits) {
-        this.allowsSnapshot = limits.snapshotGap() < Long.MAX_VALUE || limits.checkpoint().isPresent();
+        this.allowsSnapshot =
+                limits.snapshotGap() < Long.MAX_VALUE || limits.checkpoint().isPresent();
         this.executesAll = limits.executesAll();
     }
 
@@ -42,7 +43,10 @@ final class SnapshotFallback {
     /** Returns whether a node that stopped for a missing version should be replaced by one that downloads a snapshot. */
     synchronized boolean shouldTryAfterStop(NodeParts stopped) {
         BlockState head = stopped.chain().head();
-        boolean lacksCode = stopped.lifecycle().failure().flatMap(failure -> failure.detail("code")).isPresent();
+        boolean lacksCode = stopped.lifecycle()
+                .failure()
+                .flatMap(failure -> failure.detail("code"))
+                .isPresent();
         if (head.header().timestamp() >= openedAt
                 || stopped.health().synchronizer().target() <= head.height()
                 || (executesAll && (!lacksCode || head.height() == triedAtHeight))) {

@@ -1,11 +1,11 @@
 package org.tallystick.internal.sync;
 
-import org.tallystick.internal.state.StateReads;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.tallystick.api.Health.Finding;
 import org.tallystick.internal.chain.Snapshot;
+import org.tallystick.internal.state.StateReads;
 import org.tallystick.internal.trie.TriePrefix;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.consensus.ProposedBlock;

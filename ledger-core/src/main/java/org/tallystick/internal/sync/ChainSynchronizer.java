@@ -117,7 +117,7 @@ public final class ChainSynchronizer {
 
     private final Dependencies dependencies;
     private final SnapshotSynchronizer snapshots;
- private final Optional<CheckpointAncestry> ancestry; // if the node executes the blocks below a checkpoint
+    private final Optional<CheckpointAncestry> ancestry; // if the node executes the blocks below a checkpoint
     private final Executor thread;
     private final ImportPipeline pipeline; // on the thread
     private final ValidatorLiveness liveness = new ValidatorLiveness();
@@ -145,10 +145,14 @@ public final class ChainSynchronizer {
         this.gossipQueue = new PeerTaskQueue(thread, MAX_WAITING_PER_PEER, MAX_GOSSIP_BYTES);
         this.responses = new PeerTaskQueue(thread, MAX_WAITING_PER_PEER, MAX_RESPONSE_BYTES);
         this.pipeline = new ImportPipeline(dependencies, thread, this::isFinal, scheduler, this::backOff, this::fetch);
-        this.ancestry = dependencies.limits().checkpoint()
- .filter(checkpoint -> dependencies.limits().executesAll() && checkpoint.height() > dependencies.chain().head().height())
- .map(checkpoint -> new CheckpointAncestry(dependencies, checkpoint, claims, this::later, this::fetch));
- this.snapshots = new SnapshotSynchronizer(dependencies, thread, claims, ancestry, pipeline::isIdle, this::fetch);
+        this.ancestry = dependencies
+                .limits()
+                .checkpoint()
+                .filter(checkpoint -> dependencies.limits().executesAll()
+                        && checkpoint.height() > dependencies.chain().head().height())
+                .map(checkpoint -> new CheckpointAncestry(dependencies, checkpoint, claims, this::later, this::fetch));
+        this.snapshots =
+                new SnapshotSynchronizer(dependencies, thread, claims, ancestry, pipeline::isIdle, this::fetch);
     }
 
     public void connected(NodeId peer) {
@@ -293,10 +297,14 @@ public final class ChainSynchronizer {
     private void fetch() {
         credible = claims.credible(dependencies.config().get().validators());
         ancestry.ifPresent(CheckpointAncestry::start);
- snapshots.update(); if (snapshots.pausesImport()) { return; }
- long claimed = claims.greatest(dependencies.chain().head().height());
- // The blocks above a checkpoint must be certified by its validators.
- long target = isBelowCheckpoint() ? Math.min(claimed, dependencies.limits().checkpointHeight()) : claimed;
+        snapshots.update();
+        if (snapshots.pausesImport()) {
+            return;
+        }
+        long claimed = claims.greatest(dependencies.chain().head().height());
+        // The blocks above a checkpoint must be certified by its validators.
+        long target =
+                isBelowCheckpoint() ? Math.min(claimed, dependencies.limits().checkpointHeight()) : claimed;
         pipeline.next();
         scheduler
                 .blocking(pipeline.reach(), target, blocksPerRequest)
@@ -371,8 +379,9 @@ public final class ChainSynchronizer {
     }
 
     public void response(NodeId peer, byte[] payload) {
-        boolean isAwaited = requestedPeers.contains(peer) || ancestry.filter(hashes -> hashes.awaits(peer)).isPresent();
- if (!snapshots.takeExpected(peer) && !isAwaited) {
+        boolean isAwaited = requestedPeers.contains(peer)
+                || ancestry.filter(hashes -> hashes.awaits(peer)).isPresent();
+        if (!snapshots.takeExpected(peer) && !isAwaited) {
             return; // late or unsolicited
         }
         responses.add(peer, payload.length, () -> {
@@ -380,8 +389,8 @@ public final class ChainSynchronizer {
             try {
                 SyncCodec.Response response = SyncCodec.readResponse(payload);
                 if (response.id() == CheckpointAncestry.REQUEST_ID && ancestry.isPresent()) {
- ancestry.get().onResponse(response);
- } else if (response instanceof SyncCodec.BlocksMessage message) {
+                    ancestry.get().onResponse(response);
+                } else if (response instanceof SyncCodec.BlocksMessage message) {
                     if (request.isPresent() && message.id() == request.get().id()) {
                         accept(request.get(), message.blocks());
                     }
@@ -410,11 +419,12 @@ public final class ChainSynchronizer {
         if (range.first() != request.from()) {
             throw new MalformedException("blocks that were not requested");
         }
- if (ancestry.filter(hashes -> !hashes.admits(range)).isPresent()) {
- failRequest(request, "its blocks do not lead to the checkpoint");
- return;
- }
- firstPart(range); long nanos = Math.max(1, dependencies.runtime().nanoTime() - requestedAt.get(request.peer()));
+        if (ancestry.filter(hashes -> !hashes.admits(range)).isPresent()) {
+            failRequest(request, "its blocks do not lead to the checkpoint");
+            return;
+        }
+        firstPart(range);
+        long nanos = Math.max(1, dependencies.runtime().nanoTime() - requestedAt.get(request.peer()));
         bestBytesPerSecond = Math.max(bestBytesPerSecond / 2, range.bytes() * 1_000_000_000L / nanos);
         if (nanos > HEDGE_DELAY.toNanos()) {
             claims.recordFault(request.peer()); // the next blocking range goes to another peer, which may be faster

@@ -1,21 +1,22 @@
 package org.tallystick.internal.sync;
 
-import java.util.function.BiConsumer;
-import org.tallystick.internal.execution.BlockState;
-import org.tallystick.model.Bytes;
-import org.tallystick.proof.Checkpoint;
 import java.time.Duration;
-import org.tallystick.internal.health.Findings;
-import org.tallystick.model.Hash;
-import org.tallystick.codec.HeaderCodec;
-import org.tallystick.internal.chain.HistoryPage;
 import java.util.List;
-import org.tallystick.codec.MalformedException;
 import java.util.Map;
-import org.tallystick.internal.merkle.MerkleFrontier;
-import org.tallystick.model.NodeId;
-import org.tallystick.spi.storage.StorageException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import org.tallystick.codec.HeaderCodec;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.chain.HistoryPage;
+import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.health.Findings;
+import org.tallystick.internal.merkle.MerkleFrontier;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
+import org.tallystick.proof.Checkpoint;
+import org.tallystick.spi.storage.StorageException;
+
 /**
  * Downloads the hashes of the blocks between the node's head and its operator's checkpoint, so that the node executes no block of
  * another branch, which former validators could certify. The checkpoint authenticates its block's header, and that header the pages
@@ -107,12 +108,20 @@ final class CheckpointAncestry {
             return;
         }
         requests.put(current, new Request(steps, rounds));
-        dependencies.sender().request(current, root == null ? SyncCodec.request(REQUEST_ID, end, 1) : SyncCodec.historyRequest(REQUEST_ID, end));
+        dependencies
+                .sender()
+                .request(
+                        current,
+                        root == null
+                                ? SyncCodec.request(REQUEST_ID, end, 1)
+                                : SyncCodec.historyRequest(REQUEST_ID, end));
     }
 
     /** Ignores a response that does not match: its peer may lack the block, or be on another branch. */
     void onResponse(SyncCodec.Response response) throws MalformedException {
-        if (root == null && response instanceof SyncCodec.BlocksMessage message && !message.blocks().isEmpty()) {
+        if (root == null
+                && response instanceof SyncCodec.BlocksMessage message
+                && !message.blocks().isEmpty()) {
             Bytes header = message.blocks().get(0).header();
             if (HeaderCodec.hash(header).equals(checkpoint.block())) {
                 advance(HeaderCodec.decode(header).historyRoot(), end);
@@ -138,8 +147,11 @@ final class CheckpointAncestry {
         BlockState head = dependencies.chain().head();
         if (end > head.height()) {
             requestNext();
-        } else if (head.height() < checkpoint.height() && !ancestorAt(head.height()).equals(head.hash())) {
-            dependencies.importer().onFork(Findings.diverged(head.height(), "history", ancestorAt(head.height()), head.hash()));
+        } else if (head.height() < checkpoint.height()
+                && !ancestorAt(head.height()).equals(head.hash())) {
+            dependencies
+                    .importer()
+                    .onFork(Findings.diverged(head.height(), "history", ancestorAt(head.height()), head.hash()));
         } else {
             isComplete = true;
         }
@@ -150,7 +162,8 @@ final class CheckpointAncestry {
         return height == checkpoint.height()
                 ? checkpoint.block()
                 : HistoryPage.storedBlock(dependencies.stage().store(), height)
-                        .orElseThrow(() -> new StorageException(StorageException.Kind.CORRUPT, "the hash of block " + height + " is missing"));
+                        .orElseThrow(() -> new StorageException(
+                                StorageException.Kind.CORRUPT, "the hash of block " + height + " is missing"));
     }
 
     /** Returns false if a range has a block up to the checkpoint's height that does not lead to the checkpoint. */
@@ -158,6 +171,10 @@ final class CheckpointAncestry {
         long height = Math.min(range.last(), checkpoint.height());
         return height < range.first()
                 || height <= dependencies.chain().head().height()
-                || (isComplete && range.blocks().get((int) (height - range.first())).hash().equals(ancestorAt(height)));
+                || (isComplete
+                        && range.blocks()
+                                .get((int) (height - range.first()))
+                                .hash()
+                                .equals(ancestorAt(height)));
     }
 }

@@ -61,11 +61,11 @@ final class HistoryDownloader {
     }
 
     /** Ends the download without running its callback. */
- void cancel() {
- ended = true;
- }
+    void cancel() {
+        ended = true;
+    }
 
- void onResponse(NodeId peer, SyncCodec.PartMessage message) {
+    void onResponse(NodeId peer, SyncCodec.PartMessage message) {
         if (ended || message.id() != REQUEST_ID || !requested.containsKey(peer)) {
             return;
         }

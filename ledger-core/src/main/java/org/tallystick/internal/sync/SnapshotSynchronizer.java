@@ -38,7 +38,7 @@ final class SnapshotSynchronizer {
     private final Executor thread;
     private final PeerHeights claims;
     private final Optional<CheckpointAncestry> ancestry;
- private final BooleanSupplier isImportIdle;
+    private final BooleanSupplier isImportIdle;
     private final Runnable onChange;
     private final long heightAtOpen;
 
@@ -48,8 +48,8 @@ final class SnapshotSynchronizer {
     private boolean mayJoin; // a new node makes one attempt without waiting for block sync to fail
     private boolean hasStagedJoin;
     private boolean isNew; // until it has first caught up
- private volatile boolean isNewAndFarBehind;
- private boolean isObserving;
+    private volatile boolean isNewAndFarBehind;
+    private boolean isObserving;
     private boolean isBlockSyncStuck;
     private boolean inBackoff;
     private int failures;
@@ -64,22 +64,30 @@ final class SnapshotSynchronizer {
     SnapshotSynchronizer(
             ChainSynchronizer.Dependencies dependencies,
             Executor thread,
-            PeerHeights claims, Optional<CheckpointAncestry> ancestry, BooleanSupplier isImportIdle,
+            PeerHeights claims,
+            Optional<CheckpointAncestry> ancestry,
+            BooleanSupplier isImportIdle,
             Runnable onChange) {
         this.dependencies = dependencies;
         this.thread = thread;
-        this.claims = claims; this.ancestry = ancestry;
+        this.claims = claims;
+        this.ancestry = ancestry;
         this.isImportIdle = isImportIdle;
         this.onChange = onChange;
         this.heightAtOpen = height();
         this.hasStagedJoin = heightAtOpen > 0 && dependencies.stage().isJoining(heightAtOpen);
         this.isNew = heightAtOpen == 0 || hasStagedJoin;
- this.mayJoin = (isNew && !executesAll()) || dependencies.limits().lacksVersion(); }
+        this.mayJoin = (isNew && !executesAll()) || dependencies.limits().lacksVersion();
+    }
 
- private boolean executesAll() { return dependencies.limits().executesAll(); }
+    private boolean executesAll() {
+        return dependencies.limits().executesAll();
+    }
 
- /** Grows with each step of block sync. */
- private long blockSyncProgress() { return height() + ancestry.map(CheckpointAncestry::steps).orElse(0L); }
+    /** Grows with each step of block sync. */
+    private long blockSyncProgress() {
+        return height() + ancestry.map(CheckpointAncestry::steps).orElse(0L);
+    }
 
     private long height() {
         return dependencies.chain().head().height();
@@ -124,8 +132,11 @@ final class SnapshotSynchronizer {
     boolean pausesImport() {
         Attempt now = attempt;
         return isRejoining()
-                || (isBelowCheckpoint() && ancestry.filter(CheckpointAncestry::isComplete).isEmpty())
- || (now != null && (now.isDownloaded || (now.isJoin && dependencies.limits().lacksVersion())));
+                || (isBelowCheckpoint()
+                        && ancestry.filter(CheckpointAncestry::isComplete).isEmpty())
+                || (now != null
+                        && (now.isDownloaded
+                                || (now.isJoin && dependencies.limits().lacksVersion())));
     }
 
     /** An attempt that rests on a contradicted claim is not reported, so a liar cannot make a node appear unhealthy. */
@@ -152,28 +163,35 @@ final class SnapshotSynchronizer {
     /** Starts, continues or cancels an attempt after the head or the peers' claims have changed. */
     void update() {
         blocksRemoved = claims.heightIfPruned(height() + 1, validators()) > 0;
-        if (executesAll() && isNew) { trackJoin(); }
- if (attempt == null) { startIfDue(); }
+        if (executesAll() && isNew) {
+            trackJoin();
+        }
+        if (attempt == null) {
+            startIfDue();
+        }
         if (attempt != null) {
             attempt.update();
         }
     }
 
     /** A node that restarts before it has caught up is still new. */
- private void trackJoin() {
- long own = height();
- boolean isBehind = !claims.atLeast(own + 1).isEmpty();
- long credible = claims.credible(validators());
- long far = Math.max(dependencies.limits().snapshotGap(), own + PeerHeights.PRUNED_DISTANCE);
- isNewAndFarBehind = isBehind && (credible >= far || claims.haveAllReached(far));
- isNew = isBelowCheckpoint() || (credible > 0 ? own < credible : (isBehind || claims.atLeast(1).isEmpty()));
- if (isNew && isBehind && !hasStagedJoin) {
- hasStagedJoin = true;
- dependencies.stage().markJoining();
- }
- }
+    private void trackJoin() {
+        long own = height();
+        boolean isBehind = !claims.atLeast(own + 1).isEmpty();
+        long credible = claims.credible(validators());
+        long far = Math.max(dependencies.limits().snapshotGap(), own + PeerHeights.PRUNED_DISTANCE);
+        isNewAndFarBehind = isBehind && (credible >= far || claims.haveAllReached(far));
+        isNew = isBelowCheckpoint()
+                || (credible > 0
+                        ? own < credible
+                        : (isBehind || claims.atLeast(1).isEmpty()));
+        if (isNew && isBehind && !hasStagedJoin) {
+            hasStagedJoin = true;
+            dependencies.stage().markJoining();
+        }
+    }
 
- private void startIfDue() {
+    private void startIfDue() {
         long own = height();
         long gap = dependencies.limits().snapshotGap();
         mayJoin &= own == heightAtOpen;
@@ -181,7 +199,10 @@ final class SnapshotSynchronizer {
             if (rejoinHeight >= unreproducedHeight && isImportIdle.getAsBoolean()) {
                 start(unreproducedHeight, /* isJoin= */ false);
             }
-        } else if (executesAll()) { startIfUnavoidable(own); } else if (isBelowCheckpoint()) { start(dependencies.limits().checkpointHeight(), /* isJoin= */ false);
+        } else if (executesAll()) {
+            startIfUnavoidable(own);
+        } else if (isBelowCheckpoint()) {
+            start(dependencies.limits().checkpointHeight(), /* isJoin= */ false);
         } else if (mayJoin && claims.greatest(own) > Math.max(own, gap)) {
             start(Math.max(own + 1, gap), /* isJoin= */ true);
         } else if (gap < Long.MAX_VALUE && !inBackoff && (blocksRemoved || isBlockSyncStuck)) {
@@ -194,44 +215,49 @@ final class SnapshotSynchronizer {
     }
 
     private void startIfUnavoidable(long own) {
- long checkpoint = dependencies.limits().checkpointHeight();
- boolean isAllowed = dependencies.limits().snapshotGap() < Long.MAX_VALUE || isBelowCheckpoint();
- boolean lacksAncestry = isBelowCheckpoint() && ancestry.filter(CheckpointAncestry::isStalled).isPresent();
- if (mayJoin && claims.greatest(own) > own) {
- start(Math.max(own + 1, checkpoint), /* isJoin= */ true);
- } else if (lacksAncestry || (isAllowed && !inBackoff && (blocksRemoved || isBlockSyncStuck))) {
- start(isBelowCheckpoint() ? checkpoint : own + PeerHeights.PRUNED_DISTANCE, /* isJoin= */ false);
- } else if (isBelowCheckpoint() || (isAllowed && claims.isPrunedByAny(own + 1))) {
- awaitProgress();
- } else if (hasStagedJoin && !isNew && !mayJoin) {
- discardStage();
- }
- }
+        long checkpoint = dependencies.limits().checkpointHeight();
+        boolean isAllowed = dependencies.limits().snapshotGap() < Long.MAX_VALUE || isBelowCheckpoint();
+        boolean lacksAncestry = isBelowCheckpoint()
+                && ancestry.filter(CheckpointAncestry::isStalled).isPresent();
+        if (mayJoin && claims.greatest(own) > own) {
+            start(Math.max(own + 1, checkpoint), /* isJoin= */ true);
+        } else if (lacksAncestry || (isAllowed && !inBackoff && (blocksRemoved || isBlockSyncStuck))) {
+            start(isBelowCheckpoint() ? checkpoint : own + PeerHeights.PRUNED_DISTANCE, /* isJoin= */ false);
+        } else if (isBelowCheckpoint() || (isAllowed && claims.isPrunedByAny(own + 1))) {
+            awaitProgress();
+        } else if (hasStagedJoin && !isNew && !mayJoin) {
+            discardStage();
+        }
+    }
 
- private void awaitProgress() {
- long before = blockSyncProgress();
- observe(() -> blockSyncProgress() == before && isImportIdle.getAsBoolean()
- && (isBelowCheckpoint() || claims.isPrunedByAny(height() + 1)));
- }
+    private void awaitProgress() {
+        long before = blockSyncProgress();
+        observe(() -> blockSyncProgress() == before
+                && isImportIdle.getAsBoolean()
+                && (isBelowCheckpoint() || claims.isPrunedByAny(height() + 1)));
+    }
 
- /** Checks after the observation period whether block sync is stuck, unless such a check is pending. */
- private void observe(BooleanSupplier isStuck) {
- if (isObserving) { return; }
- isObserving = true;
- later(OBSERVATION, () -> {
- isObserving = false;
- isBlockSyncStuck = isStuck.getAsBoolean();
- onChange.run();
- isBlockSyncStuck = false;
- });
- }
+    /** Checks after the observation period whether block sync is stuck, unless such a check is pending. */
+    private void observe(BooleanSupplier isStuck) {
+        if (isObserving) {
+            return;
+        }
+        isObserving = true;
+        later(OBSERVATION, () -> {
+            isObserving = false;
+            isBlockSyncStuck = isStuck.getAsBoolean();
+            onChange.run();
+            isBlockSyncStuck = false;
+        });
+    }
 
- /**
+    /**
      * Executed blocks give a complete key history, so block sync is preferred while any peer claims to have them. That peer may
      * withhold them, or send them just fast enough to avoid a timeout.
      */
     private void observeBlockSync(long from) {
-        long networkBefore = claims.credible(validators()); observe(() -> {
+        long networkBefore = claims.credible(validators());
+        observe(() -> {
             long network = claims.credible(validators());
             long gained = height() - from - (networkBefore == 0 ? 0 : network - networkBefore);
             boolean isFarBehind =
@@ -326,7 +352,7 @@ final class SnapshotSynchronizer {
         private final SnapshotDownloader downloader;
         private HistoryDownloader historyDownloader; // null until the state is downloaded
         private final long progressAtStart = blockSyncProgress();
- private Runnable pendingInstall; // waits for the blocks that are being imported
+        private Runnable pendingInstall; // waits for the blocks that are being imported
         private volatile boolean isDownloaded;
         private volatile boolean isPlausible;
 
@@ -347,16 +373,24 @@ final class SnapshotSynchronizer {
                 Runnable install = pendingInstall;
                 pendingInstall = null;
                 install.run();
-            } else if (hasCaughtUp && historyDownloader == null) { cancel();
- } else if (isLastResort() && !isDownloaded && blockSyncProgress() > progressAtStart) { cancel(); } }
+            } else if (hasCaughtUp && historyDownloader == null) {
+                cancel();
+            } else if (isLastResort() && !isDownloaded && blockSyncProgress() > progressAtStart) {
+                cancel();
+            }
+        }
 
- private boolean isLastResort() { return executesAll() && !isJoin && !isRejoining(); }
+        private boolean isLastResort() {
+            return executesAll() && !isJoin && !isRejoining();
+        }
 
- private void cancel() {
- downloader.cancel();
- if (historyDownloader != null) { historyDownloader.cancel(); }
- end(/* hasFailed= */ false);
- }
+        private void cancel() {
+            downloader.cancel();
+            if (historyDownloader != null) {
+                historyDownloader.cancel();
+            }
+            end(/* hasFailed= */ false);
+        }
 
         /** A few blocks ahead of a working block sync are not worth a gap in the key history. */
         @Override
@@ -399,26 +433,34 @@ final class SnapshotSynchronizer {
 
         @Override
         public void complete(Snapshot snapshot, List<TriePrefix> prefixes) {
-            if (executesAll() && isJoin && dependencies.importer().canReplayUpTo(dependencies.stage().state(prefixes))) {
- end(/* hasFailed= */ false);
- return;
- }
- historyDownloader = new HistoryDownloader(snapshot, height() + 1, dependencies.stage().store(), this, () -> {
- if (isLastResort()) {
- later(INSTALL_DELAY, () -> install(snapshot, prefixes));
- } else {
- install(snapshot, prefixes);
- }
- });
- historyDownloader.run(); }
+            if (executesAll()
+                    && isJoin
+                    && dependencies
+                            .importer()
+                            .canReplayUpTo(dependencies.stage().state(prefixes))) {
+                end(/* hasFailed= */ false);
+                return;
+            }
+            historyDownloader = new HistoryDownloader(
+                    snapshot, height() + 1, dependencies.stage().store(), this, () -> {
+                        if (isLastResort()) {
+                            later(INSTALL_DELAY, () -> install(snapshot, prefixes));
+                        } else {
+                            install(snapshot, prefixes);
+                        }
+                    });
+            historyDownloader.run();
+        }
 
- private void install(Snapshot snapshot, List<TriePrefix> prefixes) {
- if (attempt == this) {
- isDownloaded = true;
- pendingInstall = () -> dependencies.importer().install(snapshot, prefixes, result -> thread.execute(() -> end(/* hasFailed= */ false)));
- update();
- }
- }
+        private void install(Snapshot snapshot, List<TriePrefix> prefixes) {
+            if (attempt == this) {
+                isDownloaded = true;
+                pendingInstall = () -> dependencies
+                        .importer()
+                        .install(snapshot, prefixes, result -> thread.execute(() -> end(/* hasFailed= */ false)));
+                update();
+            }
+        }
 
         @Override
         public void onNoOffer() {

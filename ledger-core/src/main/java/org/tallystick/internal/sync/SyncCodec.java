@@ -39,8 +39,8 @@ final class SyncCodec {
 
     /** A response to a request. */
     sealed interface Response {
- long id();
- }
+        long id();
+    }
 
     record RequestMessage(long id, long from, int maxBlocks, boolean receipts) implements Request {}
 

@@ -1,8 +1,8 @@
 package org.tallystick.internal.sync;
 
-import org.tallystick.api.Retention;
 import java.time.Duration;
 import java.util.Optional;
+import org.tallystick.api.Retention;
 import org.tallystick.proof.Checkpoint;
 
 /**
@@ -18,7 +18,11 @@ import org.tallystick.proof.Checkpoint;
  * @param autoRejoin whether a validator may use snapshot sync to skip a final block that it cannot reproduce
  */
 public record SyncLimits(
-        long snapshotGap, boolean executesAll, long batchBytes, Optional<Checkpoint> checkpoint, boolean lacksVersion,
+        long snapshotGap,
+        boolean executesAll,
+        long batchBytes,
+        Optional<Checkpoint> checkpoint,
+        boolean lacksVersion,
         Optional<Duration> trustingPeriod,
         boolean autoRejoin) {
     private static final long DEFAULT_BATCH_BYTES = 1 << 20;
@@ -31,11 +35,19 @@ public record SyncLimits(
 
     /** Without a checkpoint. */
     public SyncLimits(long snapshotGap, long batchBytes) {
-        this(snapshotGap, snapshotGap == Long.MAX_VALUE, batchBytes, Optional.empty(), false, Optional.empty(), true); }
+        this(snapshotGap, snapshotGap == Long.MAX_VALUE, batchBytes, Optional.empty(), false, Optional.empty(), true);
+    }
 
     /** Returns the defaults for a retention. Only execution gives a key history, so a node that keeps all blocks executes all. */
     public static SyncLimits of(Retention retention) {
-        return new SyncLimits(DEFAULT.snapshotGap, retention.keepsAllBlocks(), DEFAULT_BATCH_BYTES, Optional.empty(), false, Optional.empty(), true);
+        return new SyncLimits(
+                DEFAULT.snapshotGap,
+                retention.keepsAllBlocks(),
+                DEFAULT_BATCH_BYTES,
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                true);
     }
 
     /** Returns a copy with another checkpoint, or none. */
@@ -52,7 +64,10 @@ public record SyncLimits(
         return new SyncLimits(snapshotGap, executesAll, batchBytes, trusted, lacksVersion, period, autoRejoin);
     }
 
-    /** Returns a copy that downloads any snapshot above the node's last block. */ public SyncLimits lackingVersion() { return new SyncLimits(executesAll ? snapshotGap : 1, executesAll, batchBytes, checkpoint, true, trustingPeriod, autoRejoin);
+    /** Returns a copy that downloads any snapshot above the node's last block. */
+    public SyncLimits lackingVersion() {
+        return new SyncLimits(
+                executesAll ? snapshotGap : 1, executesAll, batchBytes, checkpoint, true, trustingPeriod, autoRejoin);
     }
 
     /** Returns a copy with automatic rejoining enabled or disabled. */

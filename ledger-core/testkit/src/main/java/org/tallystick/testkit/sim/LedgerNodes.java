@@ -60,7 +60,8 @@ public final class LedgerNodes implements SimNodes {
 
     /** Returns nodes with the production sync settings, and the given value of {@code LedgerBuilder.autoRejoin}. */
     public LedgerNodes withAutoRejoin(boolean enabled) {
-        return new LedgerNodes(engine, tokens, parts -> SyncLimits.of(parts.retention()).withAutoRejoin(enabled));
+        return new LedgerNodes(
+                engine, tokens, parts -> SyncLimits.of(parts.retention()).withAutoRejoin(enabled));
     }
 
     @Override
@@ -115,15 +116,18 @@ public final class LedgerNodes implements SimNodes {
      */
     private static SyncLimits strictSyncLimits(Parts parts) {
         Retention retention = parts.retention();
- if (retention.equals(Retention.ARCHIVE) && parts.checkpoint().isEmpty()) {
- return new SyncLimits(Long.MAX_VALUE).withAutoRejoin(false);
- }
- SyncLimits limits = executesAll(parts.machine(), retention) ? SyncLimits.of(retention) : new SyncLimits(Retention.MIN_BLOCKS);
- return limits.withAutoRejoin(false);
- }
+        if (retention.equals(Retention.ARCHIVE) && parts.checkpoint().isEmpty()) {
+            return new SyncLimits(Long.MAX_VALUE).withAutoRejoin(false);
+        }
+        SyncLimits limits = executesAll(parts.machine(), retention)
+                ? SyncLimits.of(retention)
+                : new SyncLimits(Retention.MIN_BLOCKS);
+        return limits.withAutoRejoin(false);
+    }
 
- private static boolean executesAll(int machine, Retention retention) {
- return retention.keepsAllBlocks() && machine % 2 == 0;
+    /** Returns whether a machine has the default sync settings of a node that keeps all blocks, or stricter ones. */
+    public static boolean executesAll(int machine, Retention retention) {
+        return retention.keepsAllBlocks() && machine % 2 == 0;
     }
 
     /** Cached, as creating it costs more than the rest of opening a node. */

@@ -10,6 +10,7 @@ import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Health;
 import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.KeyChange;
+import org.tallystick.api.KeyHistory;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.api.Retention;
@@ -17,6 +18,7 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.testkit.sim.FaultInjection;
 import org.tallystick.testkit.sim.FaultType;
+import org.tallystick.testkit.sim.LedgerNodes;
 import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimDisk;
 import org.tallystick.testkit.sim.SimFault;
@@ -82,6 +84,10 @@ final class SimCatchUp {
         boolean isMixed = target(MIXED_RETENTION).isPresent();
         long heldUpTo = isNew ? 0 : absent.ledger().head().height();
         List<? extends KeyChange<?>> heldChanges = isNew ? List.of() : keyHistory(absent, heldUpTo);
+        boolean expectsWholeHistory = !isMixed
+                && LedgerNodes.executesAll(absent.number(), Retention.ALL_BLOCKS)
+                && cluster.running().stream()
+                        .noneMatch(machine -> balanceHistory(machine).isTruncated());
         absent.setRetention(Retention.ALL_BLOCKS);
         if (isMixed) {
             mixRetention(absent);
@@ -99,6 +105,9 @@ final class SimCatchUp {
         if (catchesUp(absent, isNew)) {
             checkBlocks(absent, heldUpTo);
             checkKeyHistory(absent, heldUpTo, heldChanges);
+            if (expectsWholeHistory && balanceHistory(absent).isTruncated()) {
+                violation("SAFETY: n" + absent.number() + " has skipped blocks that its honest peers have" + health());
+            }
         }
     }
 
@@ -254,15 +263,19 @@ final class SimCatchUp {
 
     /** The latest changes of one balance up to a height; at most half a page, which leaves room for later changes. */
     private List<? extends KeyChange<?>> keyHistory(SimMachine node, long upTo) {
+        return balanceHistory(node).changes().stream()
+                .filter(change -> change.height() <= upTo)
+                .limit(HistoryQuery.MAX_LIMIT / 2)
+                .toList();
+    }
+
+    private KeyHistory<?> balanceHistory(SimMachine node) {
         AccountId owner = workload.accounts().get(0);
         var query = HistoryQuery.of(
                         new TokenContract().balances(),
                         new TokenContract.Holding(TokenContract.assetId(owner, "SIM"), owner))
                 .limit(HistoryQuery.MAX_LIMIT);
-        return cluster.await(node, ledger -> ledger.history(query)).changes().stream()
-                .filter(change -> change.height() <= upTo)
-                .limit(HistoryQuery.MAX_LIMIT / 2)
-                .toList();
+        return cluster.await(node, ledger -> ledger.history(query));
     }
 
     private boolean require(BooleanSupplier condition, long timeout, String otherwise) {
