@@ -56,6 +56,6 @@ record DamagedLogs(Path directory) {
     String warning() {
         return "A corrupt log may have lost this node's latest blocks. It recovers them from its peers or its vote journal. Check"
                 + " the disk, and compare the height with the last one that you know. The log is kept in " + directory
-                + "; delete that directory to end this warning.";
+                + "; once those blocks are back, move that directory away to end this warning.";
     }
 }

@@ -11,6 +11,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
 import org.rocksdb.Cache;
 import org.rocksdb.ColumnFamilyDescriptor;
@@ -127,12 +129,6 @@ final class Database implements AutoCloseable {
         Map<String, ColumnFamilyHandle> found = openExisting(tuning, RocksDB::open);
         boolean hasFormat = checkFormat(found, expected);
         takeColumns(found, tuning);
-        found.remove(DEFAULT_COLUMN_FAMILY);
-        if (!found.isEmpty()) {
-            throw new StorageException(
-                    StorageException.Kind.CORRUPT,
-                    directory + " has columns that this version does not know: " + found.keySet());
-        }
         synced = natives.own(new WriteOptions()).setSync(true);
         if (!hasFormat) {
             rocks.put(defaultColumn, synced, Format.key(), expected.encode());
@@ -147,6 +143,15 @@ final class Database implements AutoCloseable {
             Format.decode(record, directory).requireSame(expected, directory);
         } else {
             requireEmpty(found);
+        }
+        Set<String> unknown = new TreeSet<>(found.keySet());
+        unknown.remove(DEFAULT_COLUMN_FAMILY);
+        Arrays.stream(ColumnFamily.values()).map(ColumnFamily::name).forEach(unknown::remove);
+        if (!unknown.isEmpty()) {
+            throw new StorageException(
+                    StorageException.Kind.WRONG_SCHEMA,
+                    directory + " has columns that this version does not know: " + unknown
+                            + ". Nothing was changed. Open it with the version that wrote it");
         }
         return record != null;
     }
@@ -203,16 +208,16 @@ final class Database implements AutoCloseable {
 
     private List<String> columnFamilyNames() throws RocksDBException {
         List<String> names = new ArrayList<>();
-        if (Files.exists(directory.resolve("CURRENT"))) {
+        if (!Files.notExists(directory.resolve("CURRENT"))) {
             try (Options options = new Options()) {
                 for (byte[] name : RocksDB.listColumnFamilies(options, nativePath.name())) {
                     names.add(new String(name, UTF_8));
                 }
-            }
-            if (!names.contains(DEFAULT_COLUMN_FAMILY)) {
-                throw new StorageException(
-                        StorageException.Kind.CORRUPT,
-                        directory + " names a manifest in CURRENT that is missing or corrupt");
+                if (!names.contains(DEFAULT_COLUMN_FAMILY)) {
+                    // The listing hides its error, which may be anything from damage to a lack of file descriptors.
+                    RocksDB.openReadOnly(options, nativePath.name()).close();
+                    throw new StorageException(StorageException.Kind.IO, "cannot read the manifest in " + directory);
+                }
             }
         } else {
             names.add(DEFAULT_COLUMN_FAMILY);

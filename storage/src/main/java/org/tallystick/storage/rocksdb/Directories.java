@@ -75,7 +75,7 @@ final class Directories {
      * exists if {@code CURRENT} does; leftovers of an interrupted creation are harmless.
      */
     static void requireDatabaseOrNothing(Path directory) throws IOException {
-        if (Files.exists(directory.resolve("CURRENT"))) {
+        if (!Files.notExists(directory.resolve("CURRENT"))) {
             return;
         }
         List<String> foreign;
@@ -91,9 +91,21 @@ final class Directories {
         if (!foreign.isEmpty()) {
             throw new StorageException(
                     StorageException.Kind.CORRUPT,
-                    directory + " has no file CURRENT but other files, such as " + foreign
-                            + ": it is not a ledger, or is corrupt. Choose an empty directory or restore this one");
+                    hasLedgerFiles(directory)
+                            ? directory + " is corrupt" + describeMissingCurrent(directory) + ". Restore a backup"
+                            : directory + " has no file CURRENT but other files, such as " + foreign
+                                    + ": it is not a ledger. Choose an empty directory");
         }
+    }
+
+    /** Tells a ledger's database, even a damaged one, from the files of another program. */
+    static boolean hasLedgerFiles(Path database) {
+        return Stream.of(CommitLog.FILE, DurabilityMark.FILE, StoreMarker.DATABASE_MARK_FILE).anyMatch(name -> Files.exists(database.resolve(name)));
+    }
+
+    /** For a database without {@code CURRENT}, returns a clause that names that file, unless the others are missing too. */
+    static String describeMissingCurrent(Path database) {
+        return hasLedgerFiles(database) ? ": the file CURRENT is missing from " + database : "";
     }
 
     /** The total size of the files under a directory, ignoring files that are deleted concurrently. */

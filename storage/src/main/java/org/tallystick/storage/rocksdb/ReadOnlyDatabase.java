@@ -2,17 +2,21 @@ package org.tallystick.storage.rocksdb;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
+import org.tallystick.spi.storage.StorageException;
 import org.tallystick.support.AtomicFiles;
 import org.tallystick.support.ThrottledLogger;
 
@@ -60,8 +64,14 @@ final class ReadOnlyDatabase implements LedgerStore.Snapshot {
                     + recovered + " are lost, up to at least number " + durable);
         }
         CommitLog.replay(directory, salt, mark.logEnd(salt), buffer::add)
-                .ifPresent(offset -> losses.add("the commit log " + directory.resolve(CommitLog.FILE)
-                        + " is corrupt or incomplete at offset " + offset + ": the commits from there on are lost"));
+                .ifPresent(offset -> losses.add(describeLoss(directory.resolve(CommitLog.FILE), offset)));
+    }
+
+    private static String describeLoss(Path commitLog, long offset) {
+        return Files.notExists(commitLog)
+                ? "the commit log " + commitLog + " is missing: its commits are lost"
+                : "the commit log " + commitLog + " is corrupt or incomplete at offset " + offset
+                        + ": the commits from there on are lost";
     }
 
     /** Takes ownership of a database that is open read-only. */
@@ -106,6 +116,27 @@ final class ReadOnlyDatabase implements LedgerStore.Snapshot {
                 .sorted()
                 .map(directory::resolve)
                 .toList();
+    }
+
+    /** Returns whether it has a block after the genesis. */
+    boolean hasBlocks() {
+        AtomicBoolean found = new AtomicBoolean();
+        byte[] first = ByteBuffer.allocate(Long.BYTES).putLong(1).array();
+        scan(ColumnFamily.HEADERS, first, new byte[] {-1}, (height, header) -> {
+            found.set(true);
+            return false;
+        });
+        return found.get();
+    }
+
+    /** Reads all table files; throws {@link StorageException} unless their checksums are valid. */
+    synchronized void verifyChecksums() {
+        requireOpen();
+        try {
+            database.rocks().verifyChecksum();
+        } catch (RocksDBException e) {
+            throw Failures.of("cannot read", directory, e);
+        }
     }
 
     @Override

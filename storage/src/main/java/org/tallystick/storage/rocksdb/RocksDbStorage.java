@@ -122,7 +122,7 @@ public final class RocksDbStorage implements Storage {
     /** Returns whether the directory contains a ledger, even a quarantined one. Unlike {@link #open}, it creates nothing. */
     public boolean hasDatabase() {
         return !Files.notExists(directory.resolve("db").resolve("CURRENT"))
-                || Files.exists(directory.resolve("db.damaged"));
+                || Files.exists(quarantineArea().directory());
     }
 
     /** The absolute path of the ledger's directory. */
@@ -154,7 +154,7 @@ public final class RocksDbStorage implements Storage {
             boolean hasRemains = hasDatabase() || Files.exists(database);
             throw new StorageException(
                     hasRemains ? StorageException.Kind.CORRUPT : StorageException.Kind.IO,
-                    "there is no ledger in " + directory + "; mount its volume, or restore a backup");
+                    "there is no ledger in " + directory + Directories.describeMissingCurrent(database) + "; mount its volume, or restore a backup");
         }
         Runnable unlock;
         try {
@@ -242,6 +242,10 @@ public final class RocksDbStorage implements Storage {
 
     private LedgerStore open(Format expected, DirectoryLock lock, boolean isForPruning) throws IOException {
         Path databaseDirectory = directory.resolve("db");
+        Interrupts.shield(() -> {
+            quarantineArea().reinstateIfIntact(expected);
+            return null;
+        });
         Directories.requireDatabaseOrNothing(databaseDirectory);
         if (marker.isPresent()) {
             Interrupts.shield(() -> {
@@ -288,7 +292,7 @@ public final class RocksDbStorage implements Storage {
     private void recordOpening(StoreMarker storeMarker, Database database, Path databaseDirectory) throws IOException {
         if (database.isEmpty()) {
             Interrupts.shield(() -> {
-                if (!storeMarker.awaitsReplacement(directory.resolve("db.damaged"))) {
+                if (!storeMarker.awaitsReplacement(quarantineArea().directory())) {
                     storeMarker.requireOwnOrDeclared(databaseDirectory);
                 }
                 return null;
@@ -317,11 +321,15 @@ public final class RocksDbStorage implements Storage {
         }
     }
 
+    private Quarantine quarantineArea() {
+        return new Quarantine(directory, options);
+    }
+
     @Override
     public Optional<String> quarantine(Hash chainId) {
         Path database = directory.resolve("db");
-        Path aside = directory.resolve("db.damaged");
-        if (!Files.isDirectory(database) || Files.exists(aside)) {
+        Path aside = quarantineArea().directory();
+        if (!Directories.hasLedgerFiles(database) || Files.exists(aside)) {
             return Optional.empty();
         }
         try (DirectoryLock lock = Interrupts.shield(() -> DirectoryLock.acquire(directory))) {
@@ -329,7 +337,7 @@ public final class RocksDbStorage implements Storage {
                 return Optional.empty();
             }
             lock.requireHeld();
-            AtomicFiles.rename(database, aside);
+            quarantineArea().moveIn();
             return Optional.of(aside.toString());
         } catch (IOException e) {
             throw Failures.of("cannot quarantine the ledger in", directory, e);
@@ -338,7 +346,7 @@ public final class RocksDbStorage implements Storage {
 
     @Override
     public Optional<LedgerStore.Snapshot> openQuarantined(Hash chainId, int schemaVersion) {
-        Path aside = directory.resolve("db.damaged");
+        Path aside = quarantineArea().directory();
         if (!Files.isRegularFile(aside.resolve("CURRENT"))) {
             return Optional.empty();
         }

@@ -53,17 +53,31 @@ final class SegmentFiles {
                         StorageException.Kind.WRONG_CHAIN,
                         file + " holds votes on chain " + header.chainId() + ", not " + chainId);
             }
-            boolean inOrder = segments.isEmpty()
-                    || header.sequence()
-                            == segments.get(segments.size() - 1).header().sequence() + 1;
-            if (!inOrder || !file.equals(path(header.sequence()))) {
+            if (!file.equals(path(header.sequence()))) {
                 throw new StorageException(
                         StorageException.Kind.CORRUPT,
-                        "segments of the vote journal are missing: " + file + " does not follow the one before it");
+                        file + " is surplus or misnamed: it holds the vote journal's segment " + nameOf(header.sequence())
+                                + ". Move it out of that directory if it is a copy");
+            }
+            if (!segments.isEmpty()) {
+                requireNoneBetween(segments.get(segments.size() - 1).header().sequence(), header.sequence());
             }
             segments.add(new Segment(file, header));
         }
         return segments;
+    }
+
+    private void requireNoneBetween(long previous, long next) {
+        if (next != previous + 1) {
+            String names = nameOf(previous + 1) + (next == previous + 2 ? "" : " to " + nameOf(next - 1));
+            throw new StorageException(
+                    StorageException.Kind.CORRUPT,
+                    "segments of the vote journal are missing from " + directory + ": " + names);
+        }
+    }
+
+    private String nameOf(long sequence) {
+        return String.valueOf(path(sequence).getFileName());
     }
 
     private static byte[] firstBytes(Path file) throws IOException {

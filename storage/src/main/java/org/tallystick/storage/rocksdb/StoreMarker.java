@@ -27,7 +27,7 @@ import org.tallystick.support.internal.Interrupts;
  */
 record StoreMarker(Path file, Set<String> declaredLosses) {
     private static final ThrottledLogger LOG = ThrottledLogger.of(StoreMarker.class);
-    private static final String DATABASE_MARK_FILE = "openings";
+    static final String DATABASE_MARK_FILE = "openings";
 
     /** A store's random id and open count. Its text encoding has a fixed length. */
     private record Mark(String id, long openings) {
@@ -73,8 +73,8 @@ record StoreMarker(Path file, Set<String> declaredLosses) {
     /** Checks, before an empty store is created, that no store existed or that its loss was declared. */
     void requireNoneOrDeclared(Path store) throws IOException {
         if (!Files.notExists(file)) {
-            requireDeclared("this node has kept its ledger in " + store
-                    + ", but there is none now. Mount its volume, or restore a backup. To begin with an empty store");
+            requireDeclared("this node has kept its ledger in " + store + ", but there is none now"
+                    + Directories.describeMissingCurrent(store.resolve("db")) + ". Mount its volume, or restore a backup. To begin with an empty store");
         }
     }
 
