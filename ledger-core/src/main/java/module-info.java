@@ -115,6 +115,7 @@ module org.tallystick.core {
             org.tallystick.ballot,
             org.tallystick.signers;
     exports org.tallystick.internal.lifecycle to
+            org.tallystick,
             org.tallystick.anchor,
             org.tallystick.ballot,
             org.tallystick.cli,
@@ -123,6 +124,7 @@ module org.tallystick.core {
             org.tallystick.node,
             org.tallystick.p2p,
             org.tallystick.projection,
+            org.tallystick.relay,
             org.tallystick.spring,
             org.tallystick.storage;
     exports org.tallystick.internal.mempool to

@@ -86,7 +86,9 @@ public record ChainCursor(long height, int index, Optional<Hash> hash) {
      * @return empty above the head, and for a block that the node skipped with a snapshot
      */
     public static CompletableFuture<Optional<ChainCursor>> find(Ledger ledger, long height) {
-        return hashAt(ledger, ledger.head(), height).thenApply(found -> found.map(hash -> after(height, hash)));
+        return headOf(ledger)
+                .thenCompose(head -> hashAt(ledger, head, height))
+                .thenApply(found -> found.map(hash -> after(height, hash)));
     }
 
     /** Returns the cursor after the event at this one. */
@@ -111,7 +113,18 @@ public record ChainCursor(long height, int index, Optional<Hash> hash) {
      * @return fails like {@link LedgerChain#blockHash}
      */
     public CompletableFuture<Status> check(Ledger ledger) {
-        BlockRef head = ledger.head();
+        return headOf(ledger).thenCompose(head -> check(ledger, head));
+    }
+
+    private static CompletableFuture<BlockRef> headOf(Ledger ledger) {
+        try {
+            return CompletableFuture.completedFuture(ledger.head());
+        } catch (LedgerBusyException replacingItsStore) {
+            return CompletableFuture.failedFuture(replacingItsStore);
+        }
+    }
+
+    private CompletableFuture<Status> check(Ledger ledger, BlockRef head) {
         CompletableFuture<Optional<Hash>> lookup =
                 hash.isPresent() ? hashAt(ledger, head, height) : CompletableFuture.completedFuture(Optional.empty());
         return lookup.thenApply(found -> {

@@ -51,7 +51,11 @@ public interface Ledger extends LedgerClient {
      */
     Optional<Rejection> check(SignedTransaction transaction);
 
-    /** Returns this node's latest final block. */
+    /**
+     * Returns this node's latest final block. Its height never decreases while the node is open.
+     *
+     * @throws LedgerBusyException while the node replaces a corrupt store; its metrics show the progress
+     */
     BlockRef head();
 
     /**

@@ -9,6 +9,7 @@ import java.util.concurrent.Executor;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerClosedException;
+import org.tallystick.internal.lifecycle.StoredHead;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.LedgerException;
 import org.tallystick.node.NodeSettings;
@@ -107,11 +108,11 @@ final class GovernanceWorker implements AutoCloseable {
 
     /** A goal reads the state several times, and a block in between may have executed its proposal. */
     private boolean advanceOrRetry(GovernanceGoal goal) {
-        long height = ledger.head().height();
+        long height = StoredHead.of(ledger).height();
         try {
             return goal.advance();
         } catch (RuntimeException e) {
-            if (ledger.head().height() == height) {
+            if (StoredHead.of(ledger).height() == height) {
                 throw e;
             }
             return goal.advance();

@@ -141,7 +141,7 @@ final class Remedies {
                     Cause.DIVERGED,
                     "Install the version of the application and its contracts that the others run. If a transaction"
                             + " is suspected, restart with the same store and a new checkpoint from another node, which skips the"
-                            + " block. Otherwise restore a backup or start with an empty store."),
+                            + " block. Otherwise move the store away, and restore a backup or start with an empty store."),
             peer(
                     Cause.DIVERGED,
                     "The operator of {peer} follows `tallystick status` there. All operators compare"
@@ -159,8 +159,8 @@ final class Remedies {
                             + " other nodes, then restart the node."),
             own(
                     Cause.DISK_FULL,
-                    "Free disk space by enlarging the volume or removing other files, or restore write access. A"
-                            + " stalled node resumes within about 10 seconds; restart a failed one. Until then it gets no blocks, and"
+                    "Free disk space by enlarging the volume or removing other files, or restore write access. The"
+                            + " node then resumes by itself within about 10 seconds. Until then it gets no blocks, and"
                             + " so no erasure orders. As a last resort, `tallystick store prune --keep-blocks 256`"
                             + " (LedgerOperations.prune) deletes older blocks permanently: first write a backup to another disk,"
                             + " unless another node retains them."),
@@ -171,7 +171,7 @@ final class Remedies {
             own(
                     Cause.STORE_CORRUPT,
                     "Check the disk, connect a peer that has the data, and run `tallystick store repair`. If the node"
-                            + " has failed, restore a backup or start with an empty store."),
+                            + " has failed, move its store away and keep it, then restore a backup or start with an empty store."),
             own(
                     Cause.OUT_OF_MEMORY,
                     "If the node has failed, restart it. If this recurs, raise -Xmx, or find what holds the memory in a"

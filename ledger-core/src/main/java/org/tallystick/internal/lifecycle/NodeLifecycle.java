@@ -130,6 +130,8 @@ public final class NodeLifecycle {
     String logLine(Finding failure) {
         if (failure.cause() == Cause.KEY_UNAVAILABLE) {
             return "node " + name + " waits for its key: " + failure.describe();
+        } else if (failure.cause() == Cause.DISK_FULL) {
+            return "node " + name + " waits for its disk: " + failure.describe();
         }
         String what =
                 awaitsConsent(failure) ? " waits for its operator's consent: " : " has FAILED and left the network: ";
@@ -152,7 +154,11 @@ public final class NodeLifecycle {
             return; // the signing exception only served to unwind the engine
         }
         try {
-            LOG.error("node {} stops after an unexpected error", name, SafeText.thrown(thrown));
+            if (thrown instanceof StorageException) {
+                LOG.error("node {} cannot use its store", name, SafeText.thrown(thrown));
+            } else {
+                LOG.error("node {} stops after an unexpected error", name, SafeText.thrown(thrown));
+            }
         } finally {
             failFor(thrown);
         }
@@ -164,9 +170,11 @@ public final class NodeLifecycle {
                 return;
             }
             fail(
-                    storage.kind() == StorageException.Kind.CORRUPT
-                            ? Findings.storeCorrupt(storage.getMessage())
-                            : Findings.diskFull(storage.getMessage()));
+                    switch (storage.kind()) {
+                        case CORRUPT -> Findings.storeCorrupt(storage.getMessage());
+                        case WRONG_SCHEMA -> Findings.internalError(storage.getMessage());
+                        default -> Findings.diskFull(storage.getMessage());
+                    });
         } else if (thrown instanceof OutOfMemoryError) {
             fail(Findings.outOfMemory(thrown.toString()));
         } else if (Throwables.isOutOfMemory(thrown)) {

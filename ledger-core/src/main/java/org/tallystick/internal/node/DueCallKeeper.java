@@ -26,6 +26,7 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.internal.contract.DueQuery;
+import org.tallystick.internal.lifecycle.StoredHead;
 import org.tallystick.internal.query.PollingKeeper;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -117,8 +118,8 @@ public final class DueCallKeeper implements LedgerService {
         return ledger.config()
                 .governance()
                 .filter(governance -> governance.delayMs() > 0)
-                .map(governance -> ledger.query(
-                                new GovernanceContract.Due(now, ledger.head().height() + 1))
+                .map(governance -> ledger.query(new GovernanceContract.Due(
+                                now, StoredHead.of(ledger).height() + 1))
                         .thenApply(List::<Call<?>>copyOf));
     }
 

@@ -160,12 +160,12 @@ final class LedgerNode implements Ledger {
 
     @Override
     public BlockRef head() {
-        return parts().chain().head().ref();
+        return supervisor.served().require(parts());
     }
 
     @Override
     public LedgerConfig config() {
-        return parts().chain().head().epochInfo().config();
+        return supervisor.served().latest(parts()).config();
     }
 
     @Override

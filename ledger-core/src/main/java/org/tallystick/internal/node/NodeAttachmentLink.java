@@ -16,6 +16,7 @@ import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.chain.Backup;
+import org.tallystick.internal.lifecycle.StoredHead;
 import org.tallystick.internal.peers.NodePermissioning;
 import org.tallystick.internal.query.QueryService;
 import org.tallystick.model.AccountId;
@@ -63,7 +64,7 @@ final class NodeAttachmentLink implements AttachmentLink, VolumeMarkerRecord {
 
     @Override
     public BlockRef head() {
-        return ledger.head();
+        return StoredHead.of(ledger);
     }
 
     @Override

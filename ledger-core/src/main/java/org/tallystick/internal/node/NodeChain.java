@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.tallystick.api.BlockListener;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalBlock;
@@ -39,22 +40,26 @@ final class NodeChain implements LedgerChain {
     @Override
     public CompletableFuture<Optional<FinalBlock>> block(long height) {
         Heights.require(height);
-        return supervisor.read(node -> node.block(height));
+        return readAt(height, node -> node.block(height));
     }
 
     @Override
     public CompletableFuture<Optional<FinalBlock>> block(Hash hash) {
         return supervisor.read(node -> node.queries().read(() -> {
             ChainReader reader = node.chain().reader();
-            return reader.heightOf(hash).flatMap(reader::block);
+            Optional<FinalBlock> block = reader.heightOf(hash).flatMap(reader::block);
+            if (block.isEmpty()) {
+                supervisor.served().require(node);
+            }
+            return block;
         }));
     }
 
     @Override
     public CompletableFuture<Optional<Hash>> blockHash(long height) {
         Heights.require(height);
-        return supervisor.read(
-                node -> node.queries().read(() -> node.chain().reader().hash(height)));
+        return readAt(
+                height, node -> node.queries().read(() -> node.chain().reader().hash(height)));
     }
 
     @Override
@@ -63,19 +68,21 @@ final class NodeChain implements LedgerChain {
         if (size <= height) {
             throw new IllegalArgumentException("block " + height + " is not among the first " + size);
         }
-        return supervisor.read(
-                node -> node.queries().read(() -> ProofGenerator.historyPath(node.chain(), height, size)));
+        return readAt(
+                size - 1, node -> node.queries().read(() -> ProofGenerator.historyPath(node.chain(), height, size)));
     }
 
     @Override
     public CompletableFuture<Long> seekSender(AccountId sender, long maxHeight) {
         Objects.requireNonNull(sender, "sender");
         Heights.require(maxHeight);
-        return supervisor.read(node -> node.queries().read(() -> {
-            try (ChainView view = node.chain().view()) {
-                return SenderIndex.seek(view, sender, maxHeight);
-            }
-        }));
+        return readAt(
+                maxHeight,
+                node -> node.queries().read(() -> {
+                    try (ChainView view = node.chain().view()) {
+                        return SenderIndex.seek(view, sender, maxHeight);
+                    }
+                }));
     }
 
     @Override
@@ -92,5 +99,12 @@ final class NodeChain implements LedgerChain {
     @Override
     public Subscription subscribe(ChainCursor from, BlockListener listener) {
         return supervisor.subscriptions().add(from, listener);
+    }
+
+    /** A block above the stored ones may only be missing because the store is being replaced. */
+    private <T> CompletableFuture<T> readAt(long height, Function<NodeParts, CompletableFuture<T>> request) {
+        return height > supervisor.node().chain().head().height()
+                ? supervisor.readLatest(request)
+                : supervisor.read(request);
     }
 }

@@ -69,13 +69,13 @@ final class NodeGovernance implements LedgerGovernance {
 
     @Override
     public Checkpoint checkpoint() {
-        BlockState head = supervisor.node().chain().head();
-        Instant time = Instant.ofEpochMilli(head.header().timestamp());
+        ServedHead.Position head = supervisor.served().latest(supervisor.node());
+        Instant time = head.block().timestamp();
         return new Checkpoint(
-                head.header().chainId(),
-                head.height(),
-                head.hash(),
-                head.epochInfo().config(),
+                ledger.chainId(),
+                head.block().height(),
+                head.block().hash(),
+                head.config(),
                 ledger.genesis().trustingPeriod().map(period -> new Checkpoint.Trust(time, period)));
     }
 

@@ -82,7 +82,7 @@ final class NodeState implements LedgerState {
     @Override
     public StateScan scan() {
         NodeParts node = supervisor.node();
-        supervisor.requireCaughtUp(node);
+        supervisor.served().require(node);
         return new ViewScan(node.chain().view());
     }
 
@@ -148,7 +148,7 @@ final class NodeState implements LedgerState {
     private <T> T readInline(Function<QueryService, T> request) {
         NodeParts node = supervisor.node();
         return node.reads().callInline(() -> {
-            supervisor.requireCaughtUp(node);
+            supervisor.served().require(node);
             return request.apply(node.queries());
         });
     }

@@ -105,9 +105,9 @@ public final class NodeSupervisor {
     private final TaskWarnings taskWarnings = new TaskWarnings();
     private final PruningCoordinator pruningCoordinator;
     private final OutOfMemoryHandler outOfMemory = new OutOfMemoryHandler(this);
+    private final ServedHead served = new ServedHead();
     private final Object closing = new Object();
     private volatile NodeParts node;
-    private volatile long servedHeight; // the highest head of an earlier node; written before the node is replaced
     private volatile Runnable stopWatchingHeap = () -> {};
     private final EarlyRequestBuffer attachmentRequests = new EarlyRequestBuffer();
     private volatile Optional<CustodianService> attachments = Optional.empty();
@@ -462,8 +462,8 @@ public final class NodeSupervisor {
         quarantineFailed = place.isEmpty();
         place.ifPresent(where -> knownCorruption.reset());
         place.ifPresent(where -> LOG.error(
-                "the store is corrupt: it was moved to {} and is being replaced from peers. Delete the old"
-                        + " store after inspection. Cause: {}",
+                "the store is corrupt: it was moved to {} and is being replaced from peers. Keep it: until this node has"
+                        + " caught up and reports no gap in its history, it may be the only copy of some blocks. Cause: {}",
                 where,
                 corruption));
         return place.isPresent();
@@ -550,7 +550,7 @@ public final class NodeSupervisor {
 
     private void activate(NodeParts restarted) {
         restartedAt = runtime.nanoTime();
-        servedHeight = Math.max(servedHeight, node.chain().head().height());
+        served.retire(node);
         node = restarted;
         restarting = false;
         if (outOfMemory.hasFailed()) { // while this node was being opened
@@ -688,11 +688,11 @@ public final class NodeSupervisor {
         return running.reads().submit(() -> request.apply(running));
     }
 
-    /** Like {@link #read}, for a read of the latest state; see {@link #requireCaughtUp}. */
+    /** Like {@link #read}, for a read of the latest state; see {@link ServedHead}. */
     <T> CompletableFuture<T> readLatest(Function<NodeParts, CompletableFuture<T>> request) {
         return read(running -> {
             try {
-                requireCaughtUp(running);
+                served.require(running);
             } catch (LedgerBusyException behind) {
                 return CompletableFuture.failedFuture(behind);
             }
@@ -700,13 +700,8 @@ public final class NodeSupervisor {
         });
     }
 
-    /** Keeps reads monotonic: a store that has replaced a corrupt one starts at the genesis. */
-    void requireCaughtUp(NodeParts running) {
-        long height = running.chain().head().height();
-        if (height < servedHeight) {
-            throw new LedgerBusyException("it is replacing a corrupt store, and is at block " + height + " of "
-                    + servedHeight + " (restart it only if the ledger has lost those blocks)");
-        }
+    ServedHead served() {
+        return served;
     }
 
     SignatureProvider signatures() {

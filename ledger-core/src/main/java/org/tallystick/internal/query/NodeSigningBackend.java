@@ -10,6 +10,7 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.api.TransactionStatus;
 import org.tallystick.contract.Attachment;
 import org.tallystick.internal.lifecycle.LedgerClock;
+import org.tallystick.internal.lifecycle.StoredHead;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -53,7 +54,7 @@ public record NodeSigningBackend(Ledger ledger, Supplier<LedgerClock> clock, Sen
 
     @Override
     public long provenTime() {
-        return ledger.head().timestamp().toEpochMilli();
+        return StoredHead.of(ledger).timestamp().toEpochMilli();
     }
 
     @Override

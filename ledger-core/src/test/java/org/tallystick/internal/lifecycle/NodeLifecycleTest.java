@@ -24,6 +24,9 @@ class NodeLifecycleTest {
                 new MissingVersion("fee", 2, 7, Optional.empty(), Optional.of(Hash.ZERO), Optional.empty());
 
         assertThat(node.logLine(withheld.finding())).contains("waits for").doesNotContain("FAILED");
+        assertThat(node.logLine(Findings.diskFull("no space")))
+                .contains("waits for its disk", "resumes")
+                .doesNotContainIgnoringCase("failed", "restart");
         assertThat(node.logLine(Findings.internalError("a bug"))).contains("FAILED");
     }
 

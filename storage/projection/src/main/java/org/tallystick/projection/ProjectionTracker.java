@@ -10,6 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.tallystick.api.Ledger;
+import org.tallystick.internal.lifecycle.StoredHead;
 import org.tallystick.model.SafeText;
 import org.tallystick.projection.SqlPosition.Mark;
 import org.tallystick.support.ThrottledLogger;
@@ -85,7 +86,7 @@ final class ProjectionTracker {
     Status step() throws SQLException {
         SqlWriter.Step step = writer.step();
         Mark stored = step.mark();
-        long head = ledger.head().height();
+        long head = StoredHead.of(ledger).height();
         Optional<String> problem = Optional.empty();
         if (stored.furthest() > head) {
             problem = whileAhead(step, head);

@@ -13,6 +13,7 @@ import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Subscription;
+import org.tallystick.internal.lifecycle.StoredHead;
 import org.tallystick.internal.runtime.NodeResumingException;
 import org.tallystick.model.SafeText;
 import org.tallystick.projection.ProjectionTracker.Status;
@@ -207,7 +208,8 @@ final class ProjectionWorker {
             case IDLE -> {
                 parked.set(true);
                 wakeup.ended().whenComplete((done, failure) -> wake()); // such as after a snapshot
-                if (tablesMissing || ledger.head().height() > status.verified().events()) {
+                if (tablesMissing
+                        || StoredHead.of(ledger).height() > status.verified().events()) {
                     wake(); // the wake-up arrived before parking
                 }
             }
@@ -260,7 +262,7 @@ final class ProjectionWorker {
             size.refreshIfRequested(
                     () -> SchemaSize.measure(sql)); // first, as a step can fail while the ledger is at its quota
             long startNanos = runtime.nanoTime();
-            long head = ledger.head().height();
+            long head = StoredHead.of(ledger).height();
             if (tablesMissing) {
                 tablesMissing = false;
                 tracker.checkTables();

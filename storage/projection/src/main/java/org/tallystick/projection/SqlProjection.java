@@ -40,6 +40,7 @@ import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.LogContract;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.internal.lifecycle.StoredHead;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
@@ -401,7 +402,7 @@ public final class SqlProjection implements Projection {
         }
         Status now = status();
         Mark mark = now.verified();
-        BlockRef head = ledger.head();
+        BlockRef head = StoredHead.of(ledger);
         // A node that replaces a corrupt store rolls back, and may not return to the same blocks.
         ChainCursor.Status atHead = mark.cursor().check(head);
         boolean wentBack = atHead == ChainCursor.Status.AHEAD || atHead == ChainCursor.Status.DIVERGED;
@@ -524,7 +525,7 @@ public final class SqlProjection implements Projection {
                 .orElseThrow(() -> new LedgerBusyException("its database has not been filled yet"));
         // a known problem will not clear that quickly
         int maxPolls = status().problem().isEmpty() ? MAX_AHEAD_POLLS : 0;
-        for (int poll = 0; poll < maxPolls && ledger.head().height() < mark.height(); poll++) {
+        for (int poll = 0; poll < maxPolls && StoredHead.of(ledger).height() < mark.height(); poll++) {
             projectionWorker.pause(AHEAD_POLL_MS);
         }
         if (!position.isOnChain(mark)) {

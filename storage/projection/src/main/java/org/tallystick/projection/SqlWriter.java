@@ -25,6 +25,7 @@ import org.tallystick.api.Projection.Row;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.registry.Versions.ActiveVersion;
+import org.tallystick.internal.lifecycle.StoredHead;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
@@ -191,7 +192,7 @@ final class SqlWriter {
     /** Writes the blocks after a mark and returns the new mark. */
     private Mark advance(Mark from) throws SQLException {
         // Read once: blocks that arrive later have not been compared with the database's.
-        long head = ledger.head().height();
+        long head = StoredHead.of(ledger).height();
         OptionalLong lastGood = position.lastHeightBeforeLoss(from, head);
         if (lastGood.isPresent()) {
             // A node partitioned from the validators may itself be the one holding the lost blocks.

@@ -100,7 +100,8 @@ final class Directories {
 
     /** Tells a ledger's database, even a damaged one, from the files of another program. */
     static boolean hasLedgerFiles(Path database) {
-        return Stream.of(CommitLog.FILE, DurabilityMark.FILE, StoreMarker.DATABASE_MARK_FILE).anyMatch(name -> Files.exists(database.resolve(name)));
+        return Stream.of(CommitLog.FILE, DurabilityMark.FILE, StoreMarker.DATABASE_MARK_FILE)
+                .anyMatch(name -> Files.exists(database.resolve(name)));
     }
 
     /** For a database without {@code CURRENT}, returns a clause that names that file, unless the others are missing too. */

@@ -154,7 +154,8 @@ public final class RocksDbStorage implements Storage {
             boolean hasRemains = hasDatabase() || Files.exists(database);
             throw new StorageException(
                     hasRemains ? StorageException.Kind.CORRUPT : StorageException.Kind.IO,
-                    "there is no ledger in " + directory + Directories.describeMissingCurrent(database) + "; mount its volume, or restore a backup");
+                    "there is no ledger in " + directory + Directories.describeMissingCurrent(database)
+                            + "; mount its volume, or restore a backup");
         }
         Runnable unlock;
         try {

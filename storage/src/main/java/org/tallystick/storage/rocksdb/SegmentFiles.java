@@ -56,8 +56,8 @@ final class SegmentFiles {
             if (!file.equals(path(header.sequence()))) {
                 throw new StorageException(
                         StorageException.Kind.CORRUPT,
-                        file + " is surplus or misnamed: it holds the vote journal's segment " + nameOf(header.sequence())
-                                + ". Move it out of that directory if it is a copy");
+                        file + " is surplus or misnamed: it holds the vote journal's segment "
+                                + nameOf(header.sequence()) + ". Move it out of that directory if it is a copy");
             }
             if (!segments.isEmpty()) {
                 requireNoneBetween(segments.get(segments.size() - 1).header().sequence(), header.sequence());

@@ -74,7 +74,8 @@ record StoreMarker(Path file, Set<String> declaredLosses) {
     void requireNoneOrDeclared(Path store) throws IOException {
         if (!Files.notExists(file)) {
             requireDeclared("this node has kept its ledger in " + store + ", but there is none now"
-                    + Directories.describeMissingCurrent(store.resolve("db")) + ". Mount its volume, or restore a backup. To begin with an empty store");
+                    + Directories.describeMissingCurrent(store.resolve("db"))
+                    + ". Mount its volume, or restore a backup. To begin with an empty store");
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Subscription;
+import org.tallystick.internal.lifecycle.StoredHead;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 import org.tallystick.relay.RelayStatus.Concern;
@@ -128,7 +129,7 @@ final class RelayLoop implements AutoCloseable {
                 if (subscription != null) {
                     subscription.close(); // clears its health notice
                 }
-                subscription = ledger.chain().subscribe(ledger.head().height() + 1, block -> onBlock.run());
+                subscription = ledger.chain().subscribe(StoredHead.of(ledger).height() + 1, block -> onBlock.run());
                 subscription.ended().whenComplete((ended, error) -> onEnd.run());
             }
         }

@@ -7,6 +7,7 @@ import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
 import org.tallystick.api.Projection;
+import org.tallystick.internal.lifecycle.StoredHead;
 
 /**
  * Logs startup progress until calls can become final and the SQL projection has caught up. It is registered as a service ahead
@@ -37,7 +38,7 @@ final class StartProgress implements LedgerService {
 
     @Override
     public synchronized void start(Ledger ledger) {
-        step = "The store is open at block " + ledger.head().height()
+        step = "The store is open at block " + StoredHead.of(ledger).height()
                 + ". Starting the projection, the application and the gateway.";
     }
 

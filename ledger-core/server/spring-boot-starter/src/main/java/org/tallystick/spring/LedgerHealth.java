@@ -9,6 +9,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.internal.lifecycle.StoredHead;
 import org.tallystick.node.NodeHost;
 
 /** The health indicators {@code ledger}, {@code ledgerLiveness} and {@code tenants}, whose interface has moved in Spring Boot 4. */
@@ -22,7 +23,7 @@ record LedgerHealth(String status, Map<String, Object> details) {
         details.put(
                 "findings",
                 health.findings().stream().map(Health.Finding::toMap).toList());
-        details.put("height", ledger.head().height());
+        details.put("height", StoredHead.of(ledger).height());
         details.put("failingListeners", listeners.failing());
         return new LedgerHealth(readinessStatus(health), details);
     }

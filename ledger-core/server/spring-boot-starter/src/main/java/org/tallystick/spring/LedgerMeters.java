@@ -20,6 +20,7 @@ import org.springframework.context.SmartLifecycle;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics;
+import org.tallystick.internal.lifecycle.StoredHead;
 import org.tallystick.internal.runtime.DedicatedThread;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.node.NodeHost;
@@ -116,7 +117,7 @@ abstract class LedgerMeters implements SmartLifecycle {
                         "ledger",
                         tenant.name()));
                 host.ledger(tenant.name())
-                        .map(ledger -> (double) ledger.head().height())
+                        .map(ledger -> (double) StoredHead.of(ledger).height())
                         .ifPresent(height -> all.add(Metrics.Series.of(
                                 "tallystick_block_height",
                                 "Height of the last final block",

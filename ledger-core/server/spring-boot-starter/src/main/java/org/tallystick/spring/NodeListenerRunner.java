@@ -11,6 +11,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
+import org.tallystick.internal.lifecycle.StoredHead;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Receipt;
@@ -64,7 +65,8 @@ final class NodeListenerRunner extends ListenerRunner {
     private Optional<ChainCursor> resume() {
         ChainCursor furthest = cursor().scanned().orElse(cursor().handled());
         awaitBriefly(furthest.height());
-        BlockRef head = ledger.head(); // read before the checks, so it is below any position that they find ahead
+        BlockRef head =
+                StoredHead.of(ledger); // read before the checks, so it is below any position that they find ahead
         ChainCursor handled = cursor().handled();
         Status ofHandled = statusOf(handled);
         if (handled.hash().isEmpty() && ofHandled == Status.AHEAD) {
@@ -90,7 +92,9 @@ final class NodeListenerRunner extends ListenerRunner {
 
     /** Waits briefly for this node to reach a block that another instance has seen. */
     private void awaitBriefly(long height) {
-        for (int polls = 0; polls < POLLS_WHILE_AHEAD && height > ledger.head().height(); polls++) {
+        for (int polls = 0;
+                polls < POLLS_WHILE_AHEAD && height > StoredHead.of(ledger).height();
+                polls++) {
             pause(POLL_MS);
         }
     }
@@ -101,7 +105,7 @@ final class NodeListenerRunner extends ListenerRunner {
 
     private Optional<ChainCursor> reportAhead(ChainCursor position) {
         report("it has seen block " + position.height() + ", but this node has only block "
-                + ledger.head().height());
+                + StoredHead.of(ledger).height());
         return Optional.empty();
     }
 
@@ -115,7 +119,7 @@ final class NodeListenerRunner extends ListenerRunner {
         ChainCursor seen = from;
         int idlePolls = 0;
         while (!isStopping()) {
-            if (seen.nextHeight() > ledger.head().height()) {
+            if (seen.nextHeight() > StoredHead.of(ledger).height()) {
                 recovered();
                 if (++idlePolls % POLLS_BETWEEN_CHECKS == 0
                         && !(isCursorStored() && statusOf(seen).isOnChain())) {

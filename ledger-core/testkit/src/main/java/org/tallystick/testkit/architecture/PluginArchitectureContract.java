@@ -3,6 +3,7 @@ package org.tallystick.testkit.architecture;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import org.junit.jupiter.api.Test;
@@ -20,12 +21,15 @@ public abstract class PluginArchitectureContract extends ArchitectureContract {
         "org.tallystick.internal.schema"
     };
 
+    private static final String SHARED_CLASSES = ".*\\.lifecycle\\.(HostLibrary(\\$Gap)?|StoredHead)";
+
     @Test
     void leavesTheInternalsOfTheCoreAlone() {
         check(noClasses()
                 .should()
-                .dependOnClassesThat(
-                        resideInAPackage("org.tallystick.internal..").and(not(resideInAnyPackage(SHARED_HELPERS))))
+                .dependOnClassesThat(resideInAPackage("org.tallystick.internal..")
+                        .and(not(resideInAnyPackage(SHARED_HELPERS)))
+                        .and(not(nameMatching(SHARED_CLASSES))))
                 .because("internals change without notice; use org.tallystick.api or the SPI, or extend those"));
     }
 }

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.BlockRef;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBusyException;
@@ -28,6 +30,7 @@ import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.internal.lifecycle.StoredHead;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
@@ -196,6 +199,29 @@ class GivenUpNodeTest {
         });
     }
 
+    @Test
+    void theHeadAndItsSiblingsDoNotGoBackWhileACorruptStoreIsReplaced() throws Exception {
+        AccountClient account = open(new SoloLedger().storage(disk).absentValidator());
+        issue(account).get();
+        issue(account).get();
+        BlockRef seen = ledger.head();
+        corruptStore(account, seen.height());
+
+        assertThatThrownBy(ledger::head).isInstanceOf(LedgerBusyException.class);
+        for (CompletableFuture<?> read : List.of(
+                ledger.chain().block(seen.height()),
+                ledger.chain().block(seen.hash()),
+                ChainCursor.after(seen).check(ledger),
+                ledger.chain().blockHash(seen.height()),
+                ledger.chain().historyPath(0, seen.height() + 1),
+                ledger.chain().seekSender(account.id(), seen.height()))) {
+            assertThatThrownBy(read::join).hasCauseInstanceOf(LedgerBusyException.class);
+        }
+        assertThat(ledger.governance().checkpoint().height()).isGreaterThanOrEqualTo(seen.height());
+        assertThat(StoredHead.of(ledger).height()).isLessThan(seen.height());
+        assertThat(ledger.chain().block(0).join()).isPresent();
+    }
+
     private void corruptStore(AccountClient account, long seenHeight) throws Exception {
         disk.faults(new StorageFaults() {
             @Override
@@ -205,7 +231,7 @@ class GivenUpNodeTest {
             }
         });
         issue(account).get();
-        await().until(() -> ledger.head().height() < seenHeight);
+        await().until(() -> ledger.operations().metrics().head().height() < seenHeight);
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.internal.lifecycle.StoredHead;
 
 /**
  * A node's sync progress. A node in a child JVM reports it to its parent as a line of text.
@@ -24,7 +25,7 @@ record NodeProgress(long height, String head, boolean running, String health) {
 
     static NodeProgress of(Ledger ledger) {
         Health health = ledger.health();
-        BlockRef head = ledger.head();
+        BlockRef head = StoredHead.of(ledger);
         return new NodeProgress(
                 head.height(),
                 head.hash().toHex(),

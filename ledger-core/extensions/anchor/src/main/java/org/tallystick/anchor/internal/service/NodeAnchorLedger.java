@@ -9,6 +9,7 @@ import org.tallystick.api.ChainCursor;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Query;
+import org.tallystick.internal.lifecycle.StoredHead;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
@@ -51,7 +52,7 @@ public final class NodeAnchorLedger implements AnchorLedger {
 
     @Override
     public ChainCursor head() {
-        return ChainCursor.after(ledger.head());
+        return ChainCursor.after(StoredHead.of(ledger));
     }
 
     @Override

@@ -32,6 +32,7 @@ import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.contract.ReleaseRules;
+import org.tallystick.internal.lifecycle.StoredHead;
 import org.tallystick.internal.remote.WireCodec;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -125,7 +126,7 @@ public final class EncodedRoutes {
     }
 
     private static Bytes body(Ledger ledger, long revision, Consumer<CanonicalWriter> content) {
-        WireCodec.Envelope envelope = new WireCodec.Envelope(ledger.chainId(), ledger.head(), revision);
+        WireCodec.Envelope envelope = new WireCodec.Envelope(ledger.chainId(), StoredHead.of(ledger), revision);
         return WireCodec.encode(out -> content.accept(out.part(start -> WireCodec.write(envelope, start))));
     }
 
@@ -151,7 +152,7 @@ public final class EncodedRoutes {
     private CompletableFuture<GatewayResponse> lane(AuthorizedRequest request) {
         AccountId account = AccountId.fromHex(request.parameters().get("account"));
         long lane = request.parameters().number("lane", 0, Transaction.MAX_LANE).orElseThrow();
-        long height = ledger.head().height();
+        long height = StoredHead.of(ledger).height();
         return authorizer
                 .authorizeSender(request, account)
                 .thenCompose(allowed -> ledger.state().nextSequence(account, (int) lane))

@@ -14,6 +14,7 @@ import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.FairWorker;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
+import org.tallystick.internal.lifecycle.StoredHead;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
@@ -80,13 +81,13 @@ public final class EventFeed {
 
     /** Whether the block at a position is final, and the payer has the budget to get its messages. */
     public boolean hasNewData(ChainPosition position, GatewayPayer payer) {
-        return position.height() <= ledger.head().height() && budgets.allows(payer);
+        return position.height() <= StoredHead.of(ledger).height() && budgets.allows(payer);
     }
 
     /** Whether the subscriber is so far behind that it should request the next chunk immediately. */
     public boolean isFollowedByMore(StreamChunk chunk) {
-        boolean isFarBehind =
-                chunk.next().height() + MAX_BLOCKS_PER_CHUNK < ledger.head().height();
+        boolean isFarBehind = chunk.next().height() + MAX_BLOCKS_PER_CHUNK
+                < StoredHead.of(ledger).height();
         return !chunk.isThrottled() && (isFarBehind || chunk.isFull());
     }
 
@@ -99,7 +100,7 @@ public final class EventFeed {
     }
 
     private StreamChunk buildChunk(EventStream stream, ChainPosition from, GatewayPayer payer) {
-        BlockRef head = ledger.head();
+        BlockRef head = StoredHead.of(ledger);
         cache.evictLostBlocks(head);
         from.requireConsistentWith(head);
         // A client that supplied only a height is sent the preceding block's hash, so that it can resume safely.

@@ -30,6 +30,7 @@ import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.codec.JsonNode;
+import org.tallystick.internal.lifecycle.StoredHead;
 import org.tallystick.internal.mempool.Refusals;
 import org.tallystick.internal.remote.SharedRequestCodec;
 import org.tallystick.internal.remote.WireCodec;
@@ -236,7 +237,7 @@ public final class SubmitRoute {
                 progress,
                 signed.transaction().body(),
                 signed.size(),
-                ledger.head().height());
+                StoredHead.of(ledger).height());
         if (waitersByLeaf.putIfAbsent(leaf, waiter) != null) {
             return CompletableFuture.completedFuture(indeterminate(id, "it is pending"));
         }
