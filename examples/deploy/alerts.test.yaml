@@ -15,6 +15,7 @@ tests:
       - {series: 'tallystick_findings{cause="DISK_FULL",peer="breda"}', values: '1+0x20'}
       - {series: 'tallystick_findings{cause="STORE_CORRUPT"}', values: '0+0x9 3+0x10'}
       - {series: 'tallystick_findings{cause="AWAITING_CONSENT"}', values: '0+0x9 1+0x10'}
+      - {series: 'tallystick_findings{cause="NOTICE"}', values: '0+0x9 1+0x10'}
       - {series: 'tallystick_clock_ahead_seconds', values: '0+0x9 -600+0x10'}
       - {series: 'tallystick_gateway_certificate_warnings', values: '0+0x9 1+0x10'}
       - {series: 'tallystick_projection_lag_seconds', values: '1+0x9 90+0x10'}
@@ -68,6 +69,7 @@ tests:
           - {value: 1, labels: '{alertname="TallystickErasurePending"}'}
           - {value: 1, labels: '{alertname="TallystickTermShortened"}'}
           - {value: 1, labels: '{alertname="TallystickClockWrong"}'}
+          - {value: 1, labels: '{alertname="TallystickNotice"}'}
           - {value: 1, labels: '{alertname="TallystickCertificateAtRisk"}'}
           - {value: 2, labels: '{alertname="TallystickQuotaNearlyUsed"}'}
           - {value: 1, labels: '{alertname="TallystickDatabaseBehind"}'}

@@ -89,6 +89,14 @@ public final class DeviceSigner implements Signer, AutoCloseable {
         return worker.problem();
     }
 
+    /**
+     * Returns why signing will become unavailable, with the remedy: a Vault token ends within seven days, or cannot be renewed.
+     * Empty while there is a {@link #problem()}. Never blocks.
+     */
+    public Optional<String> warning() {
+        return worker.warning();
+    }
+
     /** Closes the session and stops the thread. Waits at most twice the timeout for a hung device. Idempotent. */
     @Override
     public void close() {

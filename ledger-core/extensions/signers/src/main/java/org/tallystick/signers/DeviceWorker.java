@@ -82,6 +82,10 @@ final class DeviceWorker {
         return Optional.ofNullable(problem.get());
     }
 
+    Optional<String> warning() {
+        return problem.get() == null ? device.warning() : Optional.empty();
+    }
+
     Bytes sign(byte[] message) {
         requireNoProblem();
         return await(() -> signOrReconnect(message), timeout);
@@ -158,7 +162,16 @@ final class DeviceWorker {
             throw new DeviceException(
                     "its signatures are not deterministic; RFC 8032 requires that, and derived secrets depend on it");
         }
-        return device.keepAlive();
+        return keepAlive();
+    }
+
+    private Duration keepAlive() {
+        Optional<String> known = device.warning();
+        Duration delay = device.keepAlive();
+        if (known.isEmpty()) {
+            device.warning().ifPresent(warning -> log.warn("{} needs attention: {}", device.name(), warning));
+        }
+        return delay;
     }
 
     private void check() {
@@ -175,7 +188,7 @@ final class DeviceWorker {
 
     private Duration keepAliveOrReconnect() {
         try {
-            return device.keepAlive();
+            return keepAlive();
         } catch (DeviceException e) {
             return connect();
         }

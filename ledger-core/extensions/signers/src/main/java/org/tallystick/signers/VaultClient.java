@@ -54,6 +54,15 @@ final class VaultClient {
         return exchange(path, Optional.of(JsonText.compact(body)));
     }
 
+    /** Returns a required member of an object in a response. */
+    static JsonNode member(JsonNode object, String name) throws MalformedException {
+        JsonNode member = object.members().get(name);
+        if (member == null) {
+            throw object.expected("a member " + name);
+        }
+        return member;
+    }
+
     private JsonNode exchange(String path, Optional<String> body) throws MalformedException {
         String token = token();
         try {

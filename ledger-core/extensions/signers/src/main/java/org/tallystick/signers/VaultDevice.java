@@ -1,10 +1,11 @@
 package org.tallystick.signers;
 
+import static org.tallystick.signers.VaultClient.member;
+
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Optional;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
@@ -12,19 +13,17 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;
 
-/** One version of a key in Vault's transit engine. The token is renewed after a third of its TTL. */
+/** One version of a key in Vault's transit engine. */
 final class VaultDevice implements Device {
-    private static final Logger LOG = LoggerFactory.getLogger(VaultDevice.class);
-    private static final Duration MIN_CHECK_INTERVAL = Duration.ofMillis(250);
-    private static final int CHECKS_IN_TIME_LEFT = 4;
-
     private final VaultAddress address;
     private final VaultClient client;
+    private final VaultToken token;
 
     /** Does no I/O. */
     VaultDevice(VaultAddress address, Duration timeout) {
         this.address = address;
         this.client = new VaultClient(address, timeout);
+        this.token = new VaultToken(client, address.tokenFile());
     }
 
     @Override
@@ -73,39 +72,12 @@ final class VaultDevice implements Device {
     @Override
     public Duration keepAlive() {
         readKey();
-        try {
-            return renewToken();
-        } catch (DeviceException | MalformedException e) { // a policy may forbid it, e.g. if an agent renews the token
-            LOG.debug("the token for {} cannot be renewed", name());
-            return CHECK_INTERVAL;
-        }
+        return token.maintain();
     }
 
-    /** Returns the delay until the next token check. */
-    private Duration renewToken() throws MalformedException {
-        JsonNode token = member(client.get("auth/token/lookup-self"), "data");
-        long secondsLeft = seconds(token, "ttl");
-        long lifetime = seconds(token, "creation_ttl");
-        if (lifetime == 0) {
-            return CHECK_INTERVAL; // it never expires
-        }
-        if (3 * secondsLeft <= 2 * lifetime && member(token, "renewable").booleanValue()) {
-            secondsLeft = seconds(member(client.post("auth/token/renew-self", Map.of()), "auth"), "lease_duration");
-        }
-        long millis = Duration.ofSeconds(secondsLeft).toMillis() / CHECKS_IN_TIME_LEFT;
-        return Duration.ofMillis(Math.max(MIN_CHECK_INTERVAL.toMillis(), Math.min(millis, CHECK_INTERVAL.toMillis())));
-    }
-
-    private static long seconds(JsonNode object, String name) throws MalformedException {
-        return member(object, name).number(0, Integer.MAX_VALUE);
-    }
-
-    private static JsonNode member(JsonNode object, String name) throws MalformedException {
-        JsonNode member = object.members().get(name);
-        if (member == null) {
-            throw object.expected("a member " + name);
-        }
-        return member;
+    @Override
+    public Optional<String> warning() {
+        return token.warning();
     }
 
     private static Bytes decode(String base64) {

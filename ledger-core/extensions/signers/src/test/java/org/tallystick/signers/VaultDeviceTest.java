@@ -13,6 +13,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -81,14 +82,49 @@ class VaultDeviceTest {
         assertThat(requests).last().isEqualTo("/v1/org/transit/sign/k newer {\"input\":\"AQ==\",\"key_version\":2}");
     }
 
+    /** Plays a renewable token with a TTL of a minute, at some seconds after its creation. */
+    private void tokenAt(String accessor, long age, long ttl) {
+        responses.put(
+                LOOKUP,
+                "{'data':{'accessor':'%s','ttl':%d,'expire_time':'%s','creation_ttl':60,'creation_time':0,'explicit_max_ttl':0,'renewable':true}}"
+                        .formatted(accessor, ttl, Instant.ofEpochSecond(age + ttl)));
+    }
+
+    private void renewalGives(long seconds, String warnings) {
+        responses.put(RENEWAL, "{'auth':{'lease_duration':" + seconds + "},'warnings':" + warnings + "}");
+    }
+
     @Test
     void aTokenIsRenewedAfterAThirdOfItsTime() {
-        responses.put(LOOKUP, "{'data':{'ttl':48,'creation_ttl':60,'renewable':true}}");
-        responses.put(RENEWAL, "{'auth':{'lease_duration':60}}");
+        tokenAt("a", 0, 60);
+        renewalGives(60, "null");
+        device.keepAlive();
+        requests.clear();
+
+        tokenAt("a", 12, 48);
         assertThat(device.keepAlive()).isEqualTo(Duration.ofSeconds(12));
-        responses.put(LOOKUP, "{'data':{'ttl':36,'creation_ttl':60,'renewable':true}}");
+        tokenAt("a", 24, 36);
         assertThat(device.keepAlive()).isEqualTo(Duration.ofSeconds(15));
         assertThat(requests).filteredOn(request -> request.startsWith(RENEWAL)).hasSize(1);
+    }
+
+    @Test
+    void theEndOfATokenIsFoundAWeekBeforeAndForgottenWithTheToken() {
+        tokenAt("a", 0, 60);
+        renewalGives(60, "['period value is capped accordingly']");
+        device.keepAlive();
+        assertThat(device.warning()).isEmpty();
+
+        tokenAt("a", Duration.ofDays(26).toSeconds(), 60);
+        renewalGives(Duration.ofDays(6).toSeconds(), "['TTL value is capped accordingly']");
+        device.keepAlive();
+        assertThat(device.warning().orElseThrow()).contains("expires at 1970-02-02T00:00:00Z");
+        assertThat(requests).last().as("restores the TTL").isEqualTo(RENEWAL + " s3cret {\"increment\":60}");
+
+        tokenAt("b", Duration.ofDays(26).toSeconds(), 60);
+        renewalGives(60, "null");
+        device.keepAlive();
+        assertThat(device.warning()).isEmpty();
     }
 
     @Test

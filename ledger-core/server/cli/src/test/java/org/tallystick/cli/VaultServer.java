@@ -67,8 +67,12 @@ final class VaultServer {
 
     /** Writes a periodic token into a file, and returns it. */
     String newToken(String file, String period) throws IOException, InterruptedException {
-        String response = post("auth/token/create", "{'policies':['signer'],'period':'" + period + "'}");
-        String token = find("\"client_token\":\"([^\"]+)", response);
+        return newToken(file, "auth/token/create", "{'policies':['signer'],'period':'" + period + "'}");
+    }
+
+    /** Writes the token that a request creates into a file, and returns it. */
+    String newToken(String file, String path, String json) throws IOException, InterruptedException {
+        String token = find("\"client_token\":\"([^\"]+)", post(path, json));
         AtomicFiles.restrictToOwner(Files.writeString(home.resolve(file), token + "\n"));
         return token;
     }

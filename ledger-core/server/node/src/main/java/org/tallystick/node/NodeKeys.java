@@ -5,13 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
-import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.KeyFile;
@@ -179,21 +177,7 @@ final class NodeKeys {
 
     /** Returns a service that reports HSM and Vault failures as health findings. The devices and the node outlive the service. */
     LedgerService warnings() {
-        return new LedgerService() {
-            @Override
-            public void start(Ledger ledger) {}
-
-            @Override
-            public List<String> warnings() {
-                return devicesBySetting.entrySet().stream()
-                        .flatMap(device -> device.getValue().problem().stream()
-                                .map(problem -> "The device of " + device.getKey() + " fails: " + problem + "."))
-                        .toList();
-            }
-
-            @Override
-            public void close() {}
-        };
+        return new DeviceHealth(settings, devicesBySetting);
     }
 
     synchronized void close() {

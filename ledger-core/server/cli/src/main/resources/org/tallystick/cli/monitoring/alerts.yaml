@@ -56,6 +56,11 @@ groups:
         for: 5m
         labels: {severity: ticket}
         annotations: {summary: "The clock differs from the ledger's time", runbook: "operating.md#the-clock-is-wrong"}
+      - alert: TallystickNotice
+        expr: tallystick_findings{cause="NOTICE", peer=""} > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations: {summary: "A component needs attention, such as an expiring Vault token", runbook: "operating.md#a-component-reports-a-problem"}
       - alert: TallystickCertificateAtRisk
         expr: tallystick_gateway_certificate_warnings > 0
         for: 5m
