@@ -263,6 +263,37 @@ test('a stream asks for its position, resumes there, and polls when the gateway 
   );
 });
 
+test('a stream outlasts a proxy without its route, and a hidden ledger that is closed', async (context) => {
+  const { client } = await clientWith(
+    context,
+    new Response('no route', { status: 404 }),
+    eventStream('id: 5\ndata: 5'),
+    problem(401, 'UNKNOWN_READER'),
+    eventStream('id: 6\ndata: 6'),
+    new Response('sign in', { status: 403 }),
+    problem(401, 'UNKNOWN_READER'),
+  );
+  const stream = client.stream('blocks', { from: 4 });
+  assert.equal((await stream.next()).value.data, 5);
+  assert.equal((await stream.next()).value.data, 6);
+  await assert.rejects(stream.next(), { reason: 'PROXY_REJECTED' });
+  await assert.rejects(client.stream('blocks', { from: 4 }).next(), { reason: 'UNKNOWN_READER' });
+});
+
+test('a stream waits for a node that is catching up, and gives up on one that is in sync', async (context) => {
+  const { client } = await clientWith(
+    context,
+    problem(503, 'BEHIND'),
+    Response.json({ chainId: CHAIN_ID, state: 'CATCHING_UP' }),
+    eventStream('id: 5\ndata: 5'),
+    problem(503, 'BEHIND'),
+    Response.json({ chainId: CHAIN_ID, state: 'RUNNING' }),
+  );
+  const stream = client.stream('blocks', { from: 4, patience: 0 });
+  assert.equal((await stream.next()).value.data, 5);
+  await assert.rejects(stream.next(), { reason: 'BEHIND' });
+});
+
 test('a stream reports its position between messages, once the earlier ones are handled', async (context) => {
   const { client } = await clientWith(context, eventStream('id: 5', 'id: 6\ndata: 6', 'id: 7', 'id: 8\ndata: 8'));
   /** @type {string[]} */

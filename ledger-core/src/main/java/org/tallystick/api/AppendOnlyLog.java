@@ -137,9 +137,8 @@ public final class AppendOnlyLog {
 
     /**
      * Delivers the existing entries from an index onwards, and then each new one, once and in order. Works after blocks are
-     * pruned. The listener may block; an exception from it {@linkplain Subscription#ended() ends} the subscription. So does
-     * a read that fails, as when a remote client reaches no gateway within its timeout. A subscription holds a thread
-     * only while its listener runs, and reads the entries with queries of its own.
+     * pruned. The listener may block; an exception from it {@linkplain Subscription#ended() ends} the subscription; an
+     * outage does not. A subscription holds a thread only while its listener runs, and reads the entries with queries of its own.
      *
      * @param from 0, or the index after the last entry that was handled
      */

@@ -198,14 +198,20 @@ public final class KeyValueStore {
         Objects.requireNonNull(prefix, "prefix");
         Objects.requireNonNull(listener, "listener");
         AtomicBoolean isOwnerChecked = new AtomicBoolean();
-        return ledger.subscribe(KeyChanged.class, from, new StoreListener<>(name, prefix, change -> {
-            if (change.event().store().equals(name) && change.event().key().startsWith(prefix)) {
-                if (!isOwnerChecked.getAndSet(true)) {
-                    checked(CompletableFuture.completedFuture(change)).join();
-                }
-                listener.accept(change);
-            }
-        }));
+        SubscriptionReads reads = new SubscriptionReads(ledger);
+        EventSubscription changes =
+                ledger.subscribe(KeyChanged.class, from, new StoreListener<>(name, prefix, change -> {
+                    if (change.event().store().equals(name)
+                            && change.event().key().startsWith(prefix)) {
+                        if (expectedOwner.account().isPresent() && !isOwnerChecked.getAndSet(true)) {
+                            reads.untilServed(() -> checked(CompletableFuture.completedFuture(change)))
+                                    .join();
+                        }
+                        listener.accept(change);
+                    }
+                }));
+        reads.cancelAfter(changes.ended());
+        return changes;
     }
 
     /**

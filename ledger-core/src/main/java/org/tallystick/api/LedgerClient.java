@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
@@ -18,6 +19,7 @@ import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
+import org.tallystick.support.Experimental;
 
 /**
  * What an application does with a ledger: calls, queries, event subscriptions and proofs. An embedded {@link Ledger} implements
@@ -177,6 +179,18 @@ public interface LedgerClient extends AutoCloseable {
      * @throws BlocksPrunedException if an embedded node has pruned the first block; a remote subscription ends with it instead
      */
     <E extends Event> EventSubscription subscribe(Class<E> type, ChainCursor from, Consumer<FinalEvent<E>> listener);
+
+    /**
+     * Repeats a read, with a backoff, for as long as it fails because the node is busy or no gateway is available. Use it for
+     * a listener's reads, so that an outage does not end its subscription.
+     *
+     * @param read starts one attempt, and must not block
+     * @return fails like the read for any other cause, and when this client is closed. Cancelling it stops the attempts
+     */
+    @Experimental
+    default <T> CompletableFuture<T> untilServed(Supplier<CompletableFuture<T>> read) {
+        return read.get();
+    }
 
     /** Creates a proof that anyone can verify offline with a {@link LightClient}. Does not verify it. */
     CompletableFuture<ProofResult> prove(ProofRequest request);

@@ -20,6 +20,7 @@ final class LogSubscription implements Subscription {
     private final LedgerClient ledger;
     private final AppendOnlyLog log;
     private final Consumer<LogEntry> listener;
+    private final SubscriptionReads reads;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private volatile ListenerExecutor executor = Runnable::run;
@@ -34,6 +35,8 @@ final class LogSubscription implements Subscription {
         this.log = log;
         this.next = from;
         this.listener = listener;
+        this.reads = new SubscriptionReads(ledger);
+        reads.cancelAfter(ended);
     }
 
     static Subscription start(LedgerClient ledger, AppendOnlyLog log, long from, Consumer<LogEntry> listener) {
@@ -41,7 +44,9 @@ final class LogSubscription implements Subscription {
             throw new IllegalArgumentException("an index is at least 0, not " + from);
         }
         LogSubscription subscription = new LogSubscription(ledger, log, from, listener);
-        ledger.latestBlock()
+        subscription
+                .reads
+                .untilServed(ledger::latestBlock)
                 .thenAccept(subscription::follow)
                 .thenRun(() -> subscription.runAsListener(subscription::readPage))
                 .exceptionally(subscription::fail);
@@ -66,13 +71,13 @@ final class LogSubscription implements Subscription {
         if (isStopped || !(Throwables.unwrap(failure) instanceof BlocksPrunedException pruned)) {
             return fail(failure);
         }
-        ledger.latestBlock()
+        reads.untilServed(ledger::latestBlock)
                 .thenCompose(latest -> {
                     if (latest.height() <= start.height()) {
                         throw pruned;
                     }
                     follow(latest);
-                    return log.size();
+                    return reads.untilServed(log::size);
                 })
                 .thenAccept(this::onSize)
                 .exceptionally(this::abort);
@@ -106,7 +111,7 @@ final class LogSubscription implements Subscription {
     private void readPage() {
         if (!isStopped) {
             boolean isAnnounced = next < announcedSize;
-            log.read(next, StoreRecords.MAX_PAGE_SIZE)
+            reads.untilServed(() -> log.read(next, StoreRecords.MAX_PAGE_SIZE))
                     .thenAccept(page -> runAsListener(() -> onPage(page, isAnnounced)))
                     .exceptionally(this::abort);
         }

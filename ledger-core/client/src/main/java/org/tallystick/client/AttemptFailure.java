@@ -28,6 +28,7 @@ final class AttemptFailure extends Exception {
     static final String OUT_OF_SYNC = "OUT_OF_SYNC";
     static final String LOST_HISTORY = "LOST_HISTORY";
     static final String PRUNED = "PRUNED";
+    static final String INVALID_RESPONSE = "INVALID_RESPONSE";
 
     private static final long serialVersionUID = 1L;
 
@@ -78,7 +79,7 @@ final class AttemptFailure extends Exception {
     }
 
     static AttemptFailure invalid(String detail) {
-        return new AttemptFailure(Kind.FAULTY, "INVALID_RESPONSE", detail, 0, Delivery.UNKNOWN, Duration.ZERO);
+        return new AttemptFailure(Kind.FAULTY, INVALID_RESPONSE, detail, 0, Delivery.UNKNOWN, Duration.ZERO);
     }
 
     /** A stream has shown that its gateway would refuse a position. */
@@ -148,7 +149,13 @@ final class AttemptFailure extends Exception {
 
     /** Whether a proxy has responded, as one without a backend does, and has not asked for credentials. */
     boolean isProxyOutage() {
-        return reason.equals(reasonOfProxy(status)) && status != 401 && status != 403;
+        return isProxyOutage(reason);
+    }
+
+    static boolean isProxyOutage(String reason) {
+        return reason.matches("HTTP_[0-9]+")
+                && !reason.equals(reasonOfProxy(401))
+                && !reason.equals(reasonOfProxy(403));
     }
 
     /** Whether a working gateway or proxy has applied a limit. */

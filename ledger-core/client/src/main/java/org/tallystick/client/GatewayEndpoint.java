@@ -20,6 +20,7 @@ final class GatewayEndpoint {
     static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
     private static final Duration TOKEN_LIFETIME = Duration.ofMinutes(5);
     private static final Duration TOKEN_MARGIN = Duration.ofMinutes(2);
+    private static final Duration POLLING_PERIOD = Duration.ofMinutes(5);
     private static final String INSTANCE_HEADER = "ledger-instance";
     private static final Set<String> RESERVED_HEADERS = Set.of("content-type", "transfer-encoding", "accept-encoding");
 
@@ -31,6 +32,7 @@ final class GatewayEndpoint {
     private int failures;
     private long failedAtNanos;
     private long availableAtNanos;
+    private long pollUntilNanos;
 
     private final Object signing = new Object(); // a signer may block
     private String authorization = ""; // guarded by signing
@@ -44,6 +46,7 @@ final class GatewayEndpoint {
         this.runtime = runtime;
         this.availableAtNanos = runtime.nanoTime();
         this.failedAtNanos = availableAtNanos;
+        this.pollUntilNanos = availableAtNanos;
     }
 
     /** Starts a request for a path below {@code /v1/}. May block while it signs a token. */
@@ -120,6 +123,15 @@ final class GatewayEndpoint {
     /** Returns how long the client still prefers other gateways. */
     synchronized long backoffNanos() {
         return Math.max(0, availableAtNanos - runtime.nanoTime());
+    }
+
+    /** Whether subscriptions poll this gateway, since its streams have recently been buffered. */
+    synchronized boolean isPolled() {
+        return runtime.nanoTime() - pollUntilNanos < 0;
+    }
+
+    synchronized void onBuffered() {
+        pollUntilNanos = runtime.nanoTime() + POLLING_PERIOD.toNanos();
     }
 
     synchronized void onSuccess() {

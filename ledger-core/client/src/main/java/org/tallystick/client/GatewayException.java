@@ -34,4 +34,9 @@ public final class GatewayException extends LedgerException {
     public boolean isRetryable() {
         return isRetryable;
     }
+
+    /** Whether a subscription waits for it to pass. A proxy without a backend may respond with any status, or with a page. */
+    boolean isOutage() {
+        return isRetryable || AttemptFailure.isProxyOutage(reason) || reason.equals(AttemptFailure.INVALID_RESPONSE);
+    }
 }

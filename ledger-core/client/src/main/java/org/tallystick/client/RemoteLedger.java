@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.tallystick.api.AccountClient;
@@ -46,6 +47,7 @@ import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.lifecycle.HostLibrary;
+import org.tallystick.internal.query.RetriedRead;
 import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.internal.remote.DiscoveredCodecs;
 import org.tallystick.internal.remote.PositionToken;
@@ -353,6 +355,15 @@ public final class RemoteLedger implements LedgerClient {
                     + codecs.schemas().keySet());
         }
         return schema;
+    }
+
+    @Experimental
+    @Override
+    public <T> CompletableFuture<T> untilServed(Supplier<CompletableFuture<T>> read) {
+        return RetriedRead.start(
+                read,
+                failure -> failure instanceof GatewayException unserved && unserved.isOutage(),
+                new RetryDelays(session.runtime(), session.dispatcher()));
     }
 
     @Override

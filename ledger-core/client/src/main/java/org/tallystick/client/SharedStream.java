@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -24,6 +25,7 @@ import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalEvent;
 import org.tallystick.contract.Event;
 import org.tallystick.internal.remote.SubjectFilter;
+import org.tallystick.internal.remote.WireCodec;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.LedgerException;
@@ -40,12 +42,21 @@ import org.tallystick.support.ThrottledLogger;
  * the other positions as it passes them. A stream without a new block moves on to the next gateway, since its node may be cut off
  * from the others.
  *
+ * <p>A gateway responds at once, and sends heartbeats. So a stream that is silent may be held back by a proxy, and is replaced by
+ * a poll: a request whose response ends. If that is served, the client goes on polling that gateway for a while.
+ *
  * <p>The stream works in passes. A pass lasts until its members have reached the block that was the head when it began. A
  * subscription that is behind all of them waits for the next pass, so newcomers cannot keep the others from advancing.
  */
 final class SharedStream<E extends Event> {
     private static final ThrottledLogger LOG = ThrottledLogger.of(SharedStream.class);
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(5));
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration BUSY_POLL_INTERVAL = Duration.ofMillis(50);
+    private static final Duration IDLE_POLL_INTERVAL = Duration.ofSeconds(1);
+
+    /** A stream counts as silent once its data is overdue by this fraction of the timeout. */
+    private static final int SILENCES_PER_TIMEOUT = 10;
 
     private final GatewaySession session;
     private final EventDecoder<E> decoder;
@@ -53,6 +64,8 @@ final class SharedStream<E extends Event> {
     private Optional<StreamConnection> connection = Optional.empty();
     private GatewayEndpoint nextGateway;
     private StreamMode nextMode = StreamMode.RECEIPTS;
+    private boolean wasSilent; // a stream of the next gateway, since a poll of it was last served
+    private OptionalLong carriedProgressAtNanos = OptionalLong.empty(); // a series of polls has the time of one stream
     private boolean isIdle = true;
     private boolean isBackingOff;
     private int failures;
@@ -109,6 +122,7 @@ final class SharedStream<E extends Event> {
         if (isIdle) {
             stop();
             scannedHeight = 0;
+            forgetPolls();
         } else if (!isBackingOff
                 && connection.map(open -> open.shouldMakeWayFor(ready)).orElse(true)) {
             connect(ready, nextMode, true);
@@ -163,8 +177,14 @@ final class SharedStream<E extends Event> {
         if (!members.isEmpty()) {
             members.forEach(member -> member.resumeAt(nextGateway));
             connection = Optional.of(new StreamConnection(members, mode, maySignInAgain));
+            carriedProgressAtNanos = OptionalLong.empty();
             connection.get().open();
         }
+    }
+
+    private void forgetPolls() {
+        wasSilent = false;
+        carriedProgressAtNanos = OptionalLong.empty();
     }
 
     /** Moves to the next gateway that the client is not backing off from, or else to the one with the shortest backoff. */
@@ -173,6 +193,7 @@ final class SharedStream<E extends Event> {
         Collections.rotate(order, -(order.indexOf(nextGateway) + (mayStay ? 0 : 1)));
         nextGateway = Collections.min(order, Comparator.comparingLong(GatewayEndpoint::backoffNanos));
         nextMode = StreamMode.RECEIPTS;
+        forgetPolls();
         owner.lastGateway().set(nextGateway);
     }
 
@@ -202,6 +223,7 @@ final class SharedStream<E extends Event> {
         private final GatewayEndpoint gateway = nextGateway;
         private final Optional<String> instance = gateway.instance();
         private final long startedAtNanos = session.runtime().nanoTime();
+        private final boolean isPoll = wasSilent || gateway.isPolled();
         private final EventStreamParser parser = new EventStreamParser(this);
         private final Set<StreamMember<E>> members;
         private final Set<StreamMember<E>> unchecked; // members whose position the stream has not reached
@@ -214,7 +236,8 @@ final class SharedStream<E extends Event> {
         private volatile Optional<Flow.Subscription> source = Optional.empty();
         private volatile boolean isAborted;
         private ChainCursor position;
-        private long progressAtNanos = startedAtNanos;
+        private long progressAtNanos = carriedProgressAtNanos.orElse(startedAtNanos);
+        private long dataDueAtNanos = startedAtNanos;
         private boolean hasData;
         private boolean isAccepted;
         private boolean isPaused;
@@ -246,6 +269,11 @@ final class SharedStream<E extends Event> {
                         highestSeen(),
                         /* requiresSync= */ false,
                         Optional.of(GatewayCall.Payload.binary(filter.encode())));
+                if (isPoll) {
+                    request = HttpRequest.newBuilder(request, (name, value) -> true)
+                            .header(WireCodec.POLL_HEADER, "true")
+                            .build();
+                }
             } catch (RuntimeException e) { // the signer or the provider of headers may work again
                 LOG.warn("cannot prepare the request for a subscription; retrying", e);
                 ownStep(() -> reconnect(false, Duration.ZERO));
@@ -295,20 +323,61 @@ final class SharedStream<E extends Event> {
         }
 
         private void watch() {
-            long left = progressAtNanos
-                    + session.settings().timeout().toNanos() / 2
-                    - session.runtime().nanoTime();
-            if (left > 0) {
-                timer = Optional.of(session.pool().schedule(Duration.ofNanos(left), () -> ownStep(this::watch)));
+            long timeout = session.settings().timeout().toNanos();
+            long now = session.runtime().nanoTime();
+            long untilStalled = progressAtNanos + timeout / 2 - now;
+            long untilSilent = (isPaused ? now + HEARTBEAT_INTERVAL.toNanos() : dataDueAtNanos)
+                    + timeout / SILENCES_PER_TIMEOUT
+                    - now;
+            if (untilStalled <= 0) {
+                onStalled();
+            } else if (!isPoll && untilSilent <= 0) {
+                wasSilent = true;
+                pollAfter(Duration.ZERO);
             } else {
-                failures = 0;
-                reconnect(false, Duration.ZERO);
+                Duration left = Duration.ofNanos(isPoll ? untilStalled : Math.min(untilStalled, untilSilent));
+                timer = Optional.of(session.pool().schedule(left, () -> ownStep(this::watch)));
             }
+        }
+
+        private void onStalled() {
+            if (wasSilent && !hasData) {
+                LOG.warn(
+                        "the gateway {} sends nothing to a subscription; retrying. If it is up, a proxy buffers its responses,"
+                                + " and must pass on the header Ledger-Poll to a gateway of version 0.11 or later",
+                        gateway);
+            }
+            failures = 0;
+            reconnect(false, Duration.ZERO);
+        }
+
+        private void onPollServed() {
+            if (wasSilent) {
+                wasSilent = false;
+                gateway.onBuffered();
+                LOG.info(
+                        "the streams of the gateway {} are silent, as behind a proxy that buffers; polling it",
+                        gateway);
+            }
+            pollAfter(start.isBefore(position) ? BUSY_POLL_INTERVAL : IDLE_POLL_INTERVAL);
+        }
+
+        /** Keeps the members until then, unless they change. The group then starts the next request. */
+        private void pollAfter(Duration delay) {
+            schedule(delay, () -> {
+                if (!isAborted) {
+                    carriedProgressAtNanos = OptionalLong.of(progressAtNanos);
+                    stop();
+                }
+            });
         }
 
         /** A stream that was open may have ended with its token, or for a quota. The next request shows whether the gateway is up. */
         private void onEnd(HttpResponse<Bytes> response, Throwable thrown) {
-            if (hasData || (thrown == null && response.statusCode() == 200)) {
+            if (isPoll && isAccepted && thrown == null) {
+                onPollServed();
+                return;
+            } else if (hasData || (thrown == null && response.statusCode() == 200)) {
                 reconnect(start.isBefore(position), Duration.ZERO);
                 return;
             } else if (thrown != null) {
@@ -435,6 +504,7 @@ final class SharedStream<E extends Event> {
                     unchecked.remove(full);
                     owner.regroup().run();
                 }
+                dataDueAtNanos = session.runtime().nanoTime() + HEARTBEAT_INTERVAL.toNanos();
                 source.orElseThrow().request(1);
             }
         }

@@ -101,7 +101,7 @@ final class FaultyProxy implements AutoCloseable {
         private HttpResponse<InputStream> open(String pathAndQuery) {
             HttpRequest.Builder request = HttpRequest.newBuilder(target.resolve(pathAndQuery))
                     .method(exchange.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(body));
-            for (String name : List.of("ledger-min-height", WireCodec.REQUIRE_SYNC_HEADER)) {
+            for (String name : List.of("ledger-min-height", WireCodec.REQUIRE_SYNC_HEADER, WireCodec.POLL_HEADER)) {
                 Optional.ofNullable(exchange.getRequestHeaders().getFirst(name))
                         .filter(value -> forwardsMinHeight)
                         .ifPresent(value -> request.header(name, value));
@@ -138,6 +138,14 @@ final class FaultyProxy implements AutoCloseable {
                     exchange.getResponseBody().flush();
                     left -= count;
                 }
+            }
+        }
+
+        /** Forwards the request, and sends nothing until the response is complete. */
+        void passBuffered() throws IOException {
+            HttpResponse<InputStream> response = open(exchange.getRequestURI().toString());
+            try (InputStream in = response.body()) {
+                respond(response.statusCode(), Bytes.wrap(in.readAllBytes()));
             }
         }
 

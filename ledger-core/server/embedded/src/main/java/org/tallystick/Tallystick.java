@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.AppendOnlyLog;
@@ -43,6 +44,7 @@ import org.tallystick.node.internal.AccountAdmission;
 import org.tallystick.node.internal.MemberCard;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
+import org.tallystick.support.Experimental;
 
 /**
  * A durable ledger in a directory, which also holds its keys and its genesis. Thread-safe.
@@ -322,6 +324,12 @@ public final class Tallystick implements Ledger {
     @Override
     public CompletableFuture<BlockRef> latestBlock() {
         return node.latestBlock();
+    }
+
+    @Experimental
+    @Override
+    public <T> CompletableFuture<T> untilServed(Supplier<CompletableFuture<T>> read) {
+        return node.untilServed(read);
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.AppendOnlyLog;
 import org.tallystick.api.AsOf;
@@ -16,6 +17,7 @@ import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.KeyHistory;
 import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerChain;
 import org.tallystick.api.LedgerClient;
 import org.tallystick.api.LedgerClosedException;
@@ -39,11 +41,13 @@ import org.tallystick.internal.query.AccountLanes;
 import org.tallystick.internal.query.FeePolicy;
 import org.tallystick.internal.query.NodeSigningBackend;
 import org.tallystick.internal.query.PollingKeeper;
+import org.tallystick.internal.query.RetriedRead;
 import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.internal.query.SigningAccountClient;
 import org.tallystick.internal.query.SigningBackend;
 import org.tallystick.internal.remote.PositionToken;
 import org.tallystick.internal.runtime.Completion;
+import org.tallystick.internal.runtime.NodeResumingException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
@@ -265,6 +269,17 @@ final class LedgerNode implements Ledger {
     public CompletableFuture<BlockRef> latestBlock() {
         return supervisor.readLatest(
                 parts -> CompletableFuture.completedFuture(parts.chain().head().ref()));
+    }
+
+    @Override
+    public <T> CompletableFuture<T> untilServed(Supplier<CompletableFuture<T>> read) {
+        return RetriedRead.start(read, LedgerNode::isTransient, retryDelays());
+    }
+
+    private static boolean isTransient(Throwable failure) {
+        return failure instanceof LedgerBusyException
+                || failure instanceof NodeResumingException
+                || failure instanceof NodeReopeningException;
     }
 
     @Override

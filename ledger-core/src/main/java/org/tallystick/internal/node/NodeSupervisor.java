@@ -486,7 +486,7 @@ public final class NodeSupervisor {
     /** Closes the current node. */
     private void closeForRestart() {
         restarting = true;
-        node.close(new LedgerException("the node is being reopened: " + transientFailure.message()));
+        node.close(new NodeReopeningException(transientFailure.message()));
     }
 
     /** Handles a failure to open a node. Retries unless the store is corrupt. */

@@ -63,6 +63,12 @@ public final class WireCodec {
     /** The request header with which a client refuses a node that knows it is cut off or behind. Its value is {@code true}. */
     public static final String REQUIRE_SYNC_HEADER = "ledger-require-sync";
 
+    /**
+     * The request header with which a client asks for a stream that ends once it has caught up, since a proxy buffers it. Unlike
+     * a query parameter, it is ignored by a gateway of version 0.10.
+     */
+    public static final String POLL_HEADER = "ledger-poll";
+
     /** The query parameter of a submission with the epoch that the client trusts. It asks for a proof of the receipt. */
     public static final String TRUSTED_EPOCH = "trustedEpoch";
 

@@ -325,7 +325,7 @@ final class KeyValueCommands implements NamedStoreCommand.Family {
             Ledger ledger = node.ledger();
             if (cursor.isEmpty()) {
                 BlockRef head = ledger.head();
-                cursor = head.height() + "." + head.hash();
+                return WatchCommand.pollReply(List.of(), head.height() + "." + head.hash());
             }
             String[] parts = cursor.split("\\.", 2);
             long height = Long.parseLong(parts[0]);

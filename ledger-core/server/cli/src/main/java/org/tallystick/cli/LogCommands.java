@@ -235,7 +235,10 @@ final class LogCommands implements NamedStoreCommand.Family {
         @Override
         Reply execute(RunningNode node) throws InterruptedException, ExecutionException {
             AppendOnlyLog log = node.ledger().log(name);
-            long from = cursor.isEmpty() ? log.size().join() : Long.parseLong(cursor);
+            if (cursor.isEmpty()) {
+                return WatchCommand.pollReply(List.of(), log.size().join().toString());
+            }
+            long from = Long.parseLong(cursor);
             CompletableFuture<LogEntry> first = new CompletableFuture<>();
             WatchCommand.awaitFirst(log.subscribe(from, first::complete), first);
             AccountNames accounts = node.accounts();

@@ -539,6 +539,12 @@ public final class TallystickCli {
         return console.isPresent() && console.get().logIfJson(level, text, thrown);
     }
 
+    /** Prints a line on the error stream at once, for a command that continues. */
+    void printNote(String message) {
+        err.println("tallystick: " + SafeText.line(message));
+        err.flush();
+    }
+
     /** Prints a failure as text, and also as JSON with {@code --json}. */
     void printFailure(String kind, String message) {
         err.println(SafeText.lines(message));
@@ -578,7 +584,7 @@ public final class TallystickCli {
     }
 
     /** Reads the settings file in the node's directory; environment variables take precedence. */
-    private NodeSettings hostSettings() throws IOException {
+    NodeSettings hostSettings() throws IOException {
         Map<String, String> variables = new HashMap<>(environment);
         variables.putAll(settingOverrides);
         NodeSettings settings = NodeSettings.load(home(), variables);

@@ -13,6 +13,7 @@ import org.tallystick.cli.TallystickCli.Local;
 import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonText;
+import org.tallystick.node.NodeSettings;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -20,10 +21,11 @@ import picocli.CommandLine.Spec;
 
 /**
  * Prints a stream of items until it is interrupted. The control socket has one response per request, so the CLI process repeats
- * a hidden command that waits in the node for the items after a cursor.
+ * a hidden command that waits in the node for the items after a cursor. Once it has started, it outlasts a restart of the node.
  */
 abstract class WatchCommand implements Local {
     private static final Duration POLL_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration RECONNECT_INTERVAL = Duration.ofSeconds(1);
 
     @Parameters(index = "0", paramLabel = "NAME", description = "The name of the log or store.")
     String name;
@@ -37,7 +39,7 @@ abstract class WatchCommand implements Local {
     @Spec
     private CommandSpec spec;
 
-    /** Returns the cursor of the first poll. */
+    /** Returns the cursor of the first poll. For an empty one, the node replies at once with that of its latest item. */
     abstract String firstCursor();
 
     /** Returns the hidden command, which replies with {@link #pollReply}. */
@@ -53,9 +55,10 @@ abstract class WatchCommand implements Local {
             program.executeOnNode(List.of(spec.parent().name(), "access", "--owner=" + owner, "--", name));
         }
         long left = count;
-        String cursor = firstCursor();
+        NodeSettings node = program.hostSettings();
+        String response = program.executeOn(node, pollCommand(firstCursor()));
         while (true) {
-            Map<?, ?> reply = (Map<?, ?>) JsonText.valueOf(JsonText.parse(program.executeOnNode(pollCommand(cursor))));
+            Map<?, ?> reply = (Map<?, ?>) JsonText.valueOf(JsonText.parse(response));
             for (Map<String, ?> item : (List<Map<String, ?>>) reply.get("items")) {
                 Reply line = new Reply(Exit.OK, (String) item.get("line"), (Map<String, Object>) item.get("json"));
                 if (--left == 0) {
@@ -66,7 +69,23 @@ abstract class WatchCommand implements Local {
             if (program.isOutputLost()) {
                 throw Exit.OUTPUT_LOST.because("the output was closed");
             }
-            cursor = (String) reply.get("cursor");
+            response = pollUntilServed(program, node, (String) reply.get("cursor"));
+        }
+    }
+
+    private String pollUntilServed(TallystickCli program, NodeSettings node, String cursor)
+            throws InterruptedException {
+        for (boolean isFirst = true; ; isFirst = false) {
+            try {
+                return program.executeOn(node, pollCommand(cursor));
+            } catch (Exit.CommandFailure failure) {
+                if (failure.exit != Exit.NOT_READY && failure.exit != Exit.UNKNOWN) {
+                    throw failure;
+                } else if (isFirst) {
+                    program.printNote("waiting for the node, which has stopped or is busy");
+                }
+            }
+            TimeUnit.MILLISECONDS.sleep(RECONNECT_INTERVAL.toMillis());
         }
     }
 

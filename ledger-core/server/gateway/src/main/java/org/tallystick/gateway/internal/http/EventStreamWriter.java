@@ -14,14 +14,19 @@ import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.routes.EventFeed;
 import org.tallystick.gateway.internal.routes.EventFeed.StreamChunk;
 import org.tallystick.gateway.internal.shares.GatewayCapacity;
+import org.tallystick.internal.remote.WireCodec;
 
 /**
  * Writes one event stream with backpressure. It requests a chunk from the {@link EventFeed} only after the socket has accepted
  * the previous one, and re-authorizes the reader before and after reading each, so that no chunk has a block that follows the reader's
- * removal. It ends when the channel closes, or with a final error event.
+ * removal. It ends when the channel closes, or with a final error event. A {@linkplain WireCodec#POLL_HEADER poll} also ends by
+ * itself, so that a buffering proxy passes it on.
  * Confined to the connection's thread.
  */
 final class EventStreamWriter {
+    /** A poll has more chunks only to finish its first block, since the Java client resumes at the start of a block. */
+    private static final int CHUNKS_PER_POLL = 16;
+
     private final EventStream stream;
     private final AdmittedRequest admitted;
     private final Channel channel;
@@ -30,10 +35,12 @@ final class EventStreamWriter {
     private final EventFeed feed;
     private final LongSupplier nanoTime;
     private final StreamThrottle throttle;
+    private final boolean isPoll;
 
     private ChainPosition position;
     private boolean isChunkInFlight;
     private long lastReadyAtNanos;
+    private long chunksWritten;
 
     EventStreamWriter(
             EventStream stream,
@@ -52,6 +59,8 @@ final class EventStreamWriter {
         this.position = stream.from();
         this.lastReadyAtNanos = nanoTime.getAsLong();
         this.throttle = new StreamThrottle(nanoTime);
+        this.isPoll =
+                admitted.request().head().headers().find(WireCodec.POLL_HEADER).isPresent();
     }
 
     /** The last time the stream had nothing left to write. Does not advance while the client is not reading. */
@@ -113,6 +122,11 @@ final class EventStreamWriter {
         if (!succeeded) { // no further chunk starts, and the connection closes
             return;
         }
+        chunksWritten++;
+        if (isPoll && completesPoll(chunk)) {
+            closeAfter(new byte[0]);
+            return;
+        }
         throttle.onWritten();
         isChunkInFlight = false;
         if (feed.isFollowedByMore(chunk)) {
@@ -120,8 +134,19 @@ final class EventStreamWriter {
         }
     }
 
+    private boolean completesPoll(StreamChunk chunk) {
+        boolean hasPassedBlock = chunk.next().height() > stream.from().height();
+        if (chunk.isThrottled()) {
+            return hasPassedBlock;
+        }
+        return !feed.isFollowedByMore(chunk) || (hasPassedBlock && chunksWritten >= CHUNKS_PER_POLL);
+    }
+
     private void closeWith(HttpProblem problem) {
-        byte[] message = EventFeed.problemMessage(problem).getBytes(StandardCharsets.UTF_8);
+        closeAfter(EventFeed.problemMessage(problem).getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void closeAfter(byte[] message) {
         channel.writeAndFlush(new DefaultLastHttpContent(Unpooled.wrappedBuffer(message)))
                 .addListener(ChannelFutureListener.CLOSE);
     }

@@ -13,7 +13,7 @@ import { copyOptions } from './objects.js';
  * @property {AbortSignal} [signal] aborts the stream
  * @property {(connected: boolean, error?: LedgerError) => void} [onConnection]
  * @property {(position: string) => void} [onPosition] gets a position to resume from, also while no message matches
- * @property {number} [patience] how long to wait for a node that has not reached the position, in milliseconds
+ * @property {number} [patience] how long to wait for a node that is in sync but lacks the position, in milliseconds
  */
 
 /** @typedef {'blocks' | 'events' | 'rows'} StreamKind */
@@ -35,6 +35,8 @@ const FIRST_BYTES_TIMEOUT_MILLIS = 5_000;
 
 /** Three heartbeats. */
 const SILENCE_TIMEOUT_MILLIS = 15_000;
+
+const NOT_FOUND = 404;
 
 const MIN_RECONNECT_MILLIS = 500;
 const RECONNECT_JITTER_MILLIS = 1_000;
@@ -174,6 +176,7 @@ export class ResumingStream {
   #options;
   #position;
   #isConnected = false;
+  #wasServed = false;
 
   /** Until this time the stream polls instead of holding a connection open. */
   #pollUntil = 0;
@@ -213,7 +216,7 @@ export class ResumingStream {
         if (signal?.aborted) {
           return;
         }
-        this.#recoverOrThrow(/** @type {LedgerError} */ (error), isHeld);
+        await this.#recoverOrThrow(/** @type {LedgerError} */ (error), isHeld);
       } finally {
         release?.();
       }
@@ -258,6 +261,7 @@ export class ResumingStream {
       this.#options.onConnection?.(true);
     }
     this.#isConnected = true;
+    this.#wasServed = true;
     this.#behindSince = null;
     this.#position = position ?? this.#position;
   }
@@ -266,20 +270,35 @@ export class ResumingStream {
    * @param {LedgerError} error of a request
    * @param {boolean} wasHeld whether that request tried to keep its connection
    */
-  #recoverOrThrow(error, wasHeld) {
+  async #recoverOrThrow(error, wasHeld) {
     this.#isConnected = false;
     this.#options.onConnection?.(false, error);
     if (wasHeld && (error.silent || error.reason === 'BUSY')) {
       this.#pollUntil = performance.now() + POLLING_PERIOD_MILLIS;
     }
-    if (!isTransient(error) || (error.reason === 'BEHIND' && this.#hasWaitedTooLongForNode())) {
+    if (!this.#isOutage(error) || (error.reason === 'BEHIND' && (await this.#hasWaitedTooLongForNode()))) {
       this.#connection.gaveUp(error);
       throw error;
     }
   }
 
-  #hasWaitedTooLongForNode() {
+  /**
+   * A proxy may drop the route to a gateway that is down, and a shared port knows no reader of a ledger that is closed.
+   * @param {LedgerError} error
+   */
+  #isOutage(error) {
+    const hasNoRoute = error.reason === 'PROXY_REJECTED' && error.status === NOT_FOUND;
+    return isTransient(error) || hasNoRoute || (error.reason === 'UNKNOWN_READER' && this.#wasServed);
+  }
+
+  /** A node that is still catching up, as after an outage, may yet reach the position. */
+  async #hasWaitedTooLongForNode() {
     this.#behindSince ??= performance.now();
-    return performance.now() - this.#behindSince >= (this.#options.patience ?? DEFAULT_TIMEOUT_MILLIS);
+    if (performance.now() - this.#behindSince < (this.#options.patience ?? DEFAULT_TIMEOUT_MILLIS)) {
+      return false;
+    }
+    this.#behindSince = null;
+    const health = await this.#connection.health().catch(() => null);
+    return health?.state === 'RUNNING';
   }
 }
