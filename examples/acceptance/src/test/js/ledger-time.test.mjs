@@ -18,6 +18,11 @@ for (const takesGatewayTime of [false, true]) {
   });
 }
 
+test('the public time is the one for access tokens', async () => {
+  const { time } = await (await fetch(new URL('/health/ready', GATEWAY))).json();
+  assert.ok(Date.parse(time) <= Date.now());
+});
+
 test('a time without a proof does not count', async (context) => {
   const client = await connect(GATEWAY, { key });
   const honestFetch = fetch;

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,6 +107,33 @@ class GrowthIT {
         first.close();
         reopened.ready().join();
         assertThat(count(reopened, next)).isEqualTo(22);
+    }
+
+    @Test
+    void aLedgerWhoseTimeIsAMonthAheadGrowsWithCorrectClocks() {
+        Clock wrong = Clock.offset(Clock.systemUTC(), Duration.ofDays(30));
+        Path home = temporary.resolve("assen");
+        Tallystick.builder(home).name("assen").open().close();
+        try (Tallystick ahead = Tallystick.builder(home)
+                .customize(builder -> builder.clock(wrong))
+                .open()) {
+            ahead.log("orders").append("a month ahead").join();
+        }
+        Tallystick founder = track(Tallystick.builder(home).listen(ANY_PORT).open());
+        List<Tallystick> others = Stream.of("breda", "cuijk", "delft")
+                .map(name -> join(Tallystick.builder(temporary.resolve(name)).name(name), founder))
+                .toList();
+
+        founder.addValidators(others.stream().map(Tallystick::card).toArray(Path[]::new))
+                .join();
+
+        await().atMost(TIMEOUT)
+                .until(() -> nodes.stream().allMatch(node -> node.config().equals(founder.config())));
+        founder.close();
+        for (Tallystick node : others) {
+            issue(node.account(PrivateKey.generate(new SecureRandom()))).join();
+            assertThat(node.now()).isAfter(node.hostTime().plus(Duration.ofDays(29)));
+        }
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.tallystick.api.BlockRange;
 import org.tallystick.api.LedgerState.BlockChanges;
@@ -74,6 +75,7 @@ public final class FinalChain {
     private final ChangeLog changeLog;
     private final ConsumerCursors consumers;
     private volatile Pruner pruner;
+    private volatile LongSupplier hostTime = () -> Long.MAX_VALUE;
     private volatile StateHistory stateHistory;
     private final ReadWriteLock headLock = new ReentrantReadWriteLock();
     private volatile BlockState head;
@@ -99,7 +101,7 @@ public final class FinalChain {
         BlockState last = readHead(fresh);
         fresh.setAbsenceFilter(last.tree()::lacks);
         KeyHistoryStore.removeAbove(store, last.height());
-        pruner = new Pruner(store, retention, consumers);
+        pruner = new Pruner(store, retention, consumers, () -> hostTime.getAsLong());
         stateHistory = StateHistory.open(store, retention.oldState(), last.height());
         cache = fresh;
         rows = StateRows.of(store);
@@ -426,6 +428,11 @@ public final class FinalChain {
     /** Moves a consumer. It misses the blocks of a gap that it passes, even if backfill fetches them later. */
     public void advanceConsumer(String name, long next) {
         consumers.advance(name, next, head.height(), prunedAndGaps(gap -> true));
+    }
+
+    /** Lets blocks age no further than a clock, in Unix milliseconds, so that a block from the future prunes nothing early. */
+    public void limitAgeBy(LongSupplier clock) {
+        hostTime = clock;
     }
 
     Pruner pruner() {

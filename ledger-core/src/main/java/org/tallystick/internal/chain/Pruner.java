@@ -3,6 +3,7 @@ package org.tallystick.internal.chain;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
 import org.tallystick.api.Retention;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.BlockCodec;
@@ -32,9 +33,12 @@ final class Pruner {
     private final ChainReader reader;
     private final Retention retention;
     private final ConsumerCursors consumers;
+    private final LongSupplier hostTime;
     private volatile Columns.Retained retained;
 
-    Pruner(LedgerStore store, Retention retention, ConsumerCursors consumers) {
+    /** @param hostTime caps the time by which blocks age, since the head may be dated in the future */
+    Pruner(LedgerStore store, Retention retention, ConsumerCursors consumers, LongSupplier hostTime) {
+        this.hostTime = hostTime;
         this.consumers = consumers;
         this.store = store;
         this.reader = new ChainReader(store);
@@ -95,7 +99,8 @@ final class Pruner {
             return false;
         }
         BlockHeader header = above.orElseGet(() -> header(height, head));
-        return head.timestamp() - header.timestamp() <= policy.age().get().toMillis();
+        long now = Math.min(head.timestamp(), hostTime.getAsLong());
+        return now - header.timestamp() <= policy.age().get().toMillis();
     }
 
     /** Returns whether a consumer needs an expired block, and it is among the newest that the policy's grace covers. */

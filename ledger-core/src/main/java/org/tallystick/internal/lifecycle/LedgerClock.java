@@ -19,6 +19,7 @@ public final class LedgerClock {
     public static final long MAX_AHEAD_MS = 5_000;
 
     private static final long JUMP_CONFIRMATION_MS = 30_000;
+    private static final long SETTLING_MS = 86_400_000;
     private static final int MAX_PROPOSALS = 256;
     private static final long UNKNOWN = Long.MIN_VALUE / 2;
 
@@ -30,6 +31,8 @@ public final class LedgerClock {
     private long highest; // of the host's clock, as far as it is trusted
     private long trustedAt;
     private long validatorLagMillis;
+    private long settledOffset; // of the host's clock from the monotonic clock alone
+    private long jumpedAt = UNKNOWN; // when the host's clock was first seen ahead of that offset
 
     /** {@code lastBlock} gives the timestamp of the last final block. */
     public LedgerClock(NodeRuntime runtime, LongSupplier lastBlock) {
@@ -37,6 +40,7 @@ public final class LedgerClock {
         this.lastBlock = lastBlock;
         this.trustedAt = base();
         this.highest = runtime.wallClockMillis() - trustedAt;
+        this.settledOffset = runtime.wallClockMillis() - monotonicMillis();
         Arrays.fill(blockOffsets, UNKNOWN);
     }
 
@@ -59,6 +63,19 @@ public final class LedgerClock {
     public long realTime() {
         long host = host();
         return Math.min(host, timeFromBlocks(host));
+    }
+
+    /** Returns the host's time, ignoring a forward jump until it has lasted a day. For deletions, which no correction undoes. */
+    public synchronized long settledTime() {
+        long steady = monotonicMillis();
+        long offset = runtime.wallClockMillis() - steady;
+        if (offset <= settledOffset + MAX_AHEAD_MS || (jumpedAt != UNKNOWN && steady - jumpedAt >= SETTLING_MS)) {
+            settledOffset = offset;
+            jumpedAt = UNKNOWN;
+        } else if (jumpedAt == UNKNOWN) {
+            jumpedAt = steady;
+        }
+        return steady + settledOffset;
     }
 
     /** Whether the last block is dated in the future, so that {@link #now} advances only with further blocks. */

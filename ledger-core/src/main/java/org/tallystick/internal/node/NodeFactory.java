@@ -229,6 +229,7 @@ public final class NodeFactory {
         contracts = supervisor.code().load(store, chain.head(), runtime);
         opened.add(contracts);
         clock = new LedgerClock(runtime, () -> chain.head().header().timestamp());
+        chain.limitAgeBy(clock::settledTime);
         boolean lacksVersion = contracts.missingAfter(chain.head()).isPresent();
         seeksVersions = supervisor
                 .code()

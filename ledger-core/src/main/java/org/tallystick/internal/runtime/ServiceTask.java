@@ -11,7 +11,7 @@ import org.tallystick.support.FailureTracker;
 import org.tallystick.support.RetryPolicy;
 
 /**
- * A service's work, made of idempotent steps, whose backoff is measured in ledger time. {@link ServiceThreads} polls it. One
+ * A service's work, made of idempotent steps, whose backoff is measured on the host's clock. {@link ServiceThreads} polls it. One
  * thread at a time runs the steps; the other methods may be called from any thread.
  */
 public abstract class ServiceTask {

@@ -3,6 +3,7 @@ package org.tallystick.internal.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.lang.reflect.Proxy;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,6 +18,7 @@ import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
+import org.tallystick.spi.runtime.NodeRuntime;
 
 class LedgerClockTest {
     private static final long HOUR = 3_600_000;
@@ -27,6 +29,33 @@ class LedgerClockTest {
     @AfterEach
     void close() {
         host.close();
+    }
+
+    @Test
+    void aForwardJumpSettlesAfterADayAndACorrectionAtOnce() {
+        long[] monotonic = {0};
+        long[] offset = {0};
+        NodeRuntime jumping = (NodeRuntime) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {NodeRuntime.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "nanoTime" -> monotonic[0] * 1_000_000;
+                    case "wallClockMillis" -> monotonic[0] + offset[0];
+                    default -> 0L;
+                });
+        LedgerClock clock = new LedgerClock(jumping, () -> 0);
+
+        offset[0] = 720 * HOUR;
+        assertThat(clock.settledTime()).isZero();
+        monotonic[0] = 23 * HOUR;
+        assertThat(clock.settledTime()).isEqualTo(23 * HOUR);
+        monotonic[0] = 24 * HOUR;
+        assertThat(clock.settledTime()).isEqualTo(744 * HOUR);
+        assertThat(clock.realTime()).isEqualTo(744 * HOUR);
+
+        offset[0] = 0;
+        assertThat(clock.settledTime()).isEqualTo(24 * HOUR);
+        assertThat(clock.realTime()).isEqualTo(24 * HOUR);
     }
 
     @Test

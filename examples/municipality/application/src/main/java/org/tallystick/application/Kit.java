@@ -39,8 +39,13 @@ public interface Kit {
      */
     <R> R query(Query<R> query);
 
-    /** The node's time, in whole milliseconds. */
+    /** Ledger time, in whole milliseconds. It barely advances after a block that is dated in the future. */
     Instant now();
+
+    /** The host's time, for rate limits and delays. It goes back when the clock is corrected. */
+    default Instant hostTime() {
+        return now();
+    }
 
     /** Whether an account has a role now, in the scope of {@link #organisation()}. */
     boolean hasRole(AccountId account, String role);

@@ -69,6 +69,7 @@ final class BallotIntake {
 
     private final PollQueries ledger;
     private final InstantSource clock;
+    private final InstantSource hostClock; // for delays, since ledger time can stand still
     private final Supplier<List<QuotaUse>> quotas;
     private final Executor proofThread;
     private final int maxInFlight;
@@ -109,12 +110,14 @@ final class BallotIntake {
     BallotIntake(
             PollQueries ledger,
             InstantSource clock,
+            InstantSource hostClock,
             Supplier<List<QuotaUse>> quotas,
             Executor proofThread,
             int maxInFlight,
             Function<Cast, CompletableFuture<Optional<Reason>>> submit) {
         this.ledger = ledger;
         this.clock = clock;
+        this.hostClock = hostClock;
         this.quotas = quotas;
         this.proofThread = proofThread;
         this.maxInFlight = maxInFlight;
@@ -185,7 +188,7 @@ final class BallotIntake {
     private CompletableFuture<Verdict> enqueue(Cast cast, Rules rules) {
         VoterId voter = new VoterId(cast.poll(), Election.credential(cast.ballot()));
         PendingBallot waiting = new PendingBallot(cast.ballot(), rules.organisation(), new CompletableFuture<>());
-        Instant now = clock.instant();
+        Instant now = hostClock.instant();
         synchronized (this) {
             PendingBallot earlier = inFlight.get(voter);
             if (earlier != null && earlier.ballot().equals(cast.ballot())) {
@@ -277,7 +280,7 @@ final class BallotIntake {
 
     /** Handles a failure that the voter did not cause and that would also affect the poll's next ballot. */
     private Verdict backOff(String poll, Verdict verdict, String cause) {
-        SubmitFailure latest = new SubmitFailure(clock.instant(), verdict, SafeText.line(cause));
+        SubmitFailure latest = new SubmitFailure(hostClock.instant(), verdict, SafeText.line(cause));
         synchronized (this) {
             lastFailureByPoll.put(poll, latest);
             trim(lastFailureByPoll, MAX_POLLS);
@@ -311,7 +314,7 @@ final class BallotIntake {
                     ? Optional.empty()
                     : lastFailureByPoll.values().stream().max(Comparator.comparing(SubmitFailure::at));
         }
-        return last.filter(found -> found.isWithin(WARNING_TIME, clock.instant()))
+        return last.filter(found -> found.isWithin(WARNING_TIME, hostClock.instant()))
                 .map(found -> "The relay could not record a valid ballot: " + found.cause()
                         + ". Voters are sent to other relays; check that its account is admitted and has quota.");
     }

@@ -124,6 +124,7 @@ public final class Relay implements LedgerService {
         BallotIntake intake = new BallotIntake(
                 ledger.state()::queryBlocking,
                 ledger::now,
+                ledger::hostTime,
                 () -> quotasOf(sender.id(), ledger.state()),
                 threads.serial("proofs"),
                 MAX_IN_FLIGHT,

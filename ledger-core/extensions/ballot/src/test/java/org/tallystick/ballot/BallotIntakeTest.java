@@ -64,7 +64,13 @@ class BallotIntakeTest {
         now = poll.harness.now();
         ledgerResponse = cast -> CompletableFuture.completedFuture(Optional.empty());
         intake = new BallotIntake(
-                new HarnessPollQueries(poll.harness), () -> now, () -> quotas, proofChecks::add, CAPACITY, cast -> {
+                new HarnessPollQueries(poll.harness),
+                () -> now,
+                () -> now,
+                () -> quotas,
+                proofChecks::add,
+                CAPACITY,
+                cast -> {
                     submitted.add(cast);
                     return ledgerResponse.apply(cast);
                 });

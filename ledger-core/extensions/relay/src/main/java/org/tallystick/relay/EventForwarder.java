@@ -293,6 +293,6 @@ final class EventForwarder {
     }
 
     private Instant now() {
-        return target.ledger().now();
+        return target.ledger().hostTime();
     }
 }

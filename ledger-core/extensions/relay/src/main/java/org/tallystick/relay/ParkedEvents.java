@@ -13,7 +13,8 @@ import org.tallystick.support.Backoff;
 
 /** The retry queue of events, oldest first; at most {@link BridgeContract#MAX_PARKED}. Not thread-safe. */
 final class ParkedEvents {
-    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofHours(1));
+    private static final Duration MAX_BACKOFF = Duration.ofHours(1);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), MAX_BACKOFF);
 
     private final Map<Delivery, Retry> retries = new LinkedHashMap<>();
 
@@ -49,7 +50,10 @@ final class ParkedEvents {
         return List.copyOf(retries.keySet());
     }
 
+    /** Setting the clock back does not extend a backoff beyond the longest one. */
     List<Delivery> dueAt(Instant now) {
+        retries.replaceAll((event, retry) ->
+                retry.at().isAfter(now.plus(MAX_BACKOFF)) ? new Retry(now, retry.failures(), retry.problem()) : retry);
         return all().stream()
                 .filter(event -> !retries.get(event).at().isAfter(now))
                 .toList();

@@ -32,6 +32,13 @@ class ParkedEventsTest {
     }
 
     @Test
+    void aCorrectedClockEndsAPause() {
+        parked.park(event(0), "no", NOW.plusSeconds(30 * 86_400));
+
+        assertThat(parked.dueAt(NOW)).containsExactly(event(0));
+    }
+
+    @Test
     void theOldestLosesItsPlace() {
         for (int i = 0; i < BridgeContract.MAX_PARKED; i++) {
             assertThat(parked.park(event(i), "no", NOW)).isEmpty();

@@ -93,7 +93,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
         this.callerExecutor = new PerCallerExecutor(workers, MAX_WORKERS_PER_KEY);
         this.documentExecutor = new PerCallerExecutor(workers, DOCUMENT_WORKERS);
         OrderRunner runner = new OrderRunner(kit, kit.ordersOf(kit.organisation()));
-        this.orderTasks = new KeyedTaskScheduler<>(order -> runner.taskOf(order, POLL_INTERVAL), kit::now);
+        this.orderTasks = new KeyedTaskScheduler<>(order -> runner.taskOf(order, POLL_INTERVAL), kit::hostTime);
     }
 
     /** Runs an application's definition, and adds the application to a node that is not open yet. */

@@ -198,13 +198,13 @@ final class OperationDispatcher {
         if (!isKnown) {
             Operation.require(access.perMinute() > 0, "NotAllowed");
             limits.computeIfAbsent(operation.name(), name -> new OperationRateLimiter(access.perMinute()))
-                    .admit(caller.caller(), caller.origin(), kit.now());
+                    .admit(caller.caller(), caller.origin(), kit.hostTime());
         } else if (access.perCaller() > 0) {
             knownCallerLimits
                     .computeIfAbsent(
                             operation.name(),
                             name -> new OperationRateLimiter(MAX_KNOWN_CALLS_PER_MINUTE, access.perCaller()))
-                    .admit(caller.caller(), caller.origin(), kit.now());
+                    .admit(caller.caller(), caller.origin(), kit.hostTime());
         }
         return isKnown;
     }

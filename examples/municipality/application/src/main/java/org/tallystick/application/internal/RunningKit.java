@@ -108,6 +108,11 @@ final class RunningKit implements Kit {
     }
 
     @Override
+    public Instant hostTime() {
+        return ledger().hostTime();
+    }
+
+    @Override
     public boolean hasRole(AccountId account, String role) {
         LedgerState state = serviceAccount.state();
         ContractCodec access = state.codec(AccessContract.RequireRole.class);

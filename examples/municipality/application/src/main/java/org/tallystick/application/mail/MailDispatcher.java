@@ -56,10 +56,10 @@ final class MailDispatcher {
 
     /** Sends the mail of the next mailboxes. */
     void run(Clerk clerk) {
-        if (kit.now().isBefore(pausedUntil)) {
+        if (isWaitingUntil(pausedUntil)) {
             return;
         }
-        retryTimes.values().removeIf(time -> time.plus(RETRY_DELAY).isBefore(kit.now())); // of erased mailboxes
+        retryTimes.values().removeIf(time -> time.plus(RETRY_DELAY).isBefore(kit.hostTime())); // of erased mailboxes
         Page<Mailbox> page =
                 kit.dossiersOf(kit.organisation()).lookup(Notifications.WITH_UNSENT, true, cursor, MAILBOXES_PER_RUN);
         cursor = page.next().orElse(0L);
@@ -73,13 +73,19 @@ final class MailDispatcher {
         } catch (MessagingException | IOException e) {
             // The message of the exception may quote an address.
             failure = Optional.of(e.getClass().getSimpleName());
-            pausedUntil = kit.now().plus(RETRY_DELAY);
+            pausedUntil = kit.hostTime().plus(RETRY_DELAY);
         }
         deferred = retryTimes.size();
     }
 
+    /** Setting the clock back does not extend the delay. */
+    private boolean isWaitingUntil(Instant end) {
+        Instant now = kit.hostTime();
+        return now.isBefore(end) && !end.isAfter(now.plus(RETRY_DELAY));
+    }
+
     private void deliver(Clerk clerk, Hash recipient, Mail mail) throws MessagingException, IOException {
-        if (kit.now().isBefore(retryTimes.getOrDefault(mail.id(), Instant.MIN))) {
+        if (isWaitingUntil(retryTimes.getOrDefault(mail.id(), Instant.MIN))) {
             return;
         }
         Outcome outcome = transport.send(messageOf(mail));
@@ -88,7 +94,7 @@ final class MailDispatcher {
         boolean isRetried = outcome == Outcome.DEFERRED || (isTeam && outcome == Outcome.NO_SUCH_RECIPIENT);
         boolean keepsAddress = outcome == Outcome.ACCEPTED || isTeam;
         if (isRetried && kit.now().isBefore(mail.queued().plus(MAX_AGE))) {
-            retryTimes.put(mail.id(), kit.now().plus(RETRY_DELAY));
+            retryTimes.put(mail.id(), kit.hostTime().plus(RETRY_DELAY));
             return;
         }
         retryTimes.remove(mail.id());

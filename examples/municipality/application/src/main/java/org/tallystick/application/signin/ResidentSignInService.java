@@ -53,7 +53,7 @@ final class ResidentSignInService {
 
     /** Always asks for a new authentication, since residents share computers. */
     SignInStart begin(AccountId key) {
-        Attempt attempt = attempts().start(key, kit.now());
+        Attempt attempt = attempts().start(key, kit.hostTime());
         return new SignInStart(broker().begin(attempt, /* forceLogin= */ true).toString(), attempt.state());
     }
 
@@ -61,10 +61,10 @@ final class ResidentSignInService {
         if (kit.personOf(key).isPresent()) { // the journal would link an employee to what she does as a resident
             throw SignInFailure.OTHER_PERSON.exception();
         }
-        Attempt attempt = attempts().resume(key, finish.state(), kit.now());
+        Attempt attempt = attempts().resume(key, finish.state(), kit.hostTime());
         String bsn = BsnClaim.parse(broker().finish(attempt, finish.callback()).subject())
                 .orElseThrow(SignInFailure.NO_BSN::exception);
-        rateLimiter.count(sessions.pseudonymOf(bsn), kit.now());
+        rateLimiter.count(sessions.pseudonymOf(bsn), kit.hostTime());
         sessions.notifyListeners(bsn, clerk);
         sessions.start(key, bsn, maxIdle, lifetime);
     }

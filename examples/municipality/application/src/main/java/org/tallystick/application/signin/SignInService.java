@@ -92,14 +92,14 @@ final class SignInService {
     }
 
     SignInStart begin(BeginSignIn begin, Request request) {
-        Attempt attempt = attempts().start(request.caller(), kit.now());
+        Attempt attempt = attempts().start(request.caller(), kit.hostTime());
         return new SignInStart(provider.begin(attempt, begin.anew()).toString(), attempt.state());
     }
 
     SignedIn finish(FinishSignIn finish, WriteRequest request) {
         AccountId key = request.caller();
         Authenticated authenticated =
-                provider.finish(attempts().resume(key, finish.state(), kit.now()), finish.callback());
+                provider.finish(attempts().resume(key, finish.state(), kit.hostTime()), finish.callback());
         Hash person = signInKey.pseudonymOf(authenticated.subject());
         if (!kit.personOf(key).orElse(person).equals(person)) {
             throw SignInFailure.OTHER_PERSON.exception();
@@ -111,7 +111,7 @@ final class SignInService {
         } else if (isLockedOut(person)) {
             throw SignInFailure.SHUT_OUT.exception();
         }
-        rateLimiter.count(person, kit.now());
+        rateLimiter.count(person, kit.hostTime());
 
         String name = StaffNames.sanitise(authenticated.name());
         Optional<Hash> bsnHash = authenticated.bsn().map(bsn -> Staff.bsnHash(kit, bsn));

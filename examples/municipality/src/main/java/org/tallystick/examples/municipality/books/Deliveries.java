@@ -42,8 +42,8 @@ final class Deliveries {
         this.books = books;
         this.entries = new BookEntries(books);
         this.link = link;
-        this.deliveryBackoff = new LinkBackoff(books.kit()::now);
-        this.readBackoff = new LinkBackoff(books.kit()::now);
+        this.deliveryBackoff = new LinkBackoff(books.kit()::hostTime);
+        this.readBackoff = new LinkBackoff(books.kit()::hostTime);
         this.dispatcher = link.map(present -> new EntryDispatcher(entries, present, deliveryBackoff));
     }
 

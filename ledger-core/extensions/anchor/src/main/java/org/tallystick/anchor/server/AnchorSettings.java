@@ -34,7 +34,7 @@ record AnchorSettings(NodeSettings settings) {
 
         @Override
         public Instant instant() {
-            return ledger.now();
+            return ledger.hostTime();
         }
 
         @Override

@@ -1,7 +1,6 @@
 package org.tallystick.node.internal;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -16,6 +15,7 @@ import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.internal.code.VersionRewriter;
 import org.tallystick.internal.runtime.ServiceFutures;
+import org.tallystick.internal.runtime.WallClockDelay;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Governance;
 import org.tallystick.model.LedgerException;
@@ -116,12 +116,12 @@ public final class DevelopmentReleases {
     }
 
     private Versions await(Predicate<Versions> condition) {
-        Instant deadline = ledger.now().plus(TIMEOUT);
+        WallClockDelay timeout = new WallClockDelay(ledger.hostTime(), TIMEOUT);
         while (true) {
             Versions versions = ledger.query(new RegistryContract.AllVersions()).join();
             if (condition.test(versions)) {
                 return versions;
-            } else if (ledger.now().isAfter(deadline) || !pause()) {
+            } else if (timeout.hasElapsed(ledger.hostTime()) || !pause()) {
                 throw new IllegalStateException(
                         "a release has not become active. " + ledger.health().describe());
             }

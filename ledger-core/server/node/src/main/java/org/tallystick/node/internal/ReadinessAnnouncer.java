@@ -1,7 +1,6 @@
 package org.tallystick.node.internal;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.AccountClient;
@@ -11,6 +10,7 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.Readiness;
 import org.tallystick.contract.members.MembersContract;
+import org.tallystick.internal.runtime.WallClockDelay;
 import org.tallystick.model.PublicKey;
 import org.tallystick.support.ThrottledLogger;
 
@@ -26,7 +26,7 @@ public final class ReadinessAnnouncer {
     private final Ledger ledger;
     private final JoiningNode node;
     private final JoiningConsent consent;
-    private volatile Instant next = Instant.MIN;
+    private volatile WallClockDelay pause = WallClockDelay.NONE;
     private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(null);
 
     /** Creates an announcer for an open node. */
@@ -51,7 +51,7 @@ public final class ReadinessAnnouncer {
     }
 
     private void announceIfReady() {
-        if (!ledger.now().isBefore(next)) {
+        if (pause.hasElapsed(ledger.hostTime())) {
             ledger.governance()
                     .readiness(VALIDITY)
                     .filter(ready -> ledger.health().isRunning())
@@ -68,9 +68,9 @@ public final class ReadinessAnnouncer {
     }
 
     private CompletableFuture<Void> announce(Readiness ready) {
-        next = ledger.now().plus(RETRY_INTERVAL); // applies if the call fails
+        pause = new WallClockDelay(ledger.hostTime(), RETRY_INTERVAL); // applies if the call fails
         return sender().call(new GovernanceContract.Ready(ready))
-                .thenAccept(result -> next = ledger.now().plus(RENEWAL_INTERVAL));
+                .thenAccept(result -> pause = new WallClockDelay(ledger.hostTime(), RENEWAL_INTERVAL));
     }
 
     /** The organisation's account may not be admitted before the proposal executes; the node's account is exempt. */

@@ -250,7 +250,9 @@ public final class OperationSender {
 
     private synchronized String token() throws IOException {
         Instant now = clock.instant();
-        if (accessToken == null || accessToken.until().isBefore(now.plus(TOKEN_MARGIN))) {
+        if (accessToken == null
+                || accessToken.until().isBefore(now.plus(TOKEN_MARGIN))
+                || accessToken.until().isAfter(now.plus(TOKEN_LIFETIME))) {
             try {
                 accessToken = signIn.apply(now.plus(TOKEN_LIFETIME));
             } catch (UncheckedIOException e) {

@@ -14,6 +14,7 @@ public interface AnchorLedger {
     /** The account that submits the calls. */
     AccountId account();
 
+    /** The host's time, which witnesses share. An anchor's own time is ledger time, which may be ahead of it. */
     Instant now();
 
     /** Whether the node is in sync and calls can be finalised. */

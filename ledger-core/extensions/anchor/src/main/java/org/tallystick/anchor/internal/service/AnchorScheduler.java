@@ -1,6 +1,7 @@
 package org.tallystick.anchor.internal.service;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.tallystick.anchor.HistoryHead;
@@ -25,6 +26,8 @@ public final class AnchorScheduler extends ServiceTask {
     private final CheckpointSigner signer;
     private final Duration interval;
     private final AtomicLong requestedHeight = new AtomicLong(-1);
+    private long seenSize = -1;
+    private Instant seenAt = Instant.EPOCH;
     private long idleBelow; // the blocks from the last anchor up to here have nothing to anchor
     private ChainCursor history = ChainCursor.startAt(0); // those blocks are ancestors of this one
 
@@ -80,7 +83,16 @@ public final class AnchorScheduler extends ServiceTask {
             return false;
         }
         return requestedHeight.get() >= last.size()
-                || (new WallClockDelay(last.at(), interval).hasElapsed(ledger.now()) && hasActivityAfter(last));
+                || (new WallClockDelay(madeAt(last), interval).hasElapsed(ledger.now()) && hasActivityAfter(last));
+    }
+
+    /** An anchor that is dated in the future counts from when it was first seen. */
+    private Instant madeAt(Anchor last) {
+        if (last.size() != seenSize) {
+            seenSize = last.size();
+            seenAt = ledger.now();
+        }
+        return last.at().isAfter(seenAt) ? seenAt : last.at();
     }
 
     private boolean hasActivityAfter(Anchor last) throws InterruptedException {

@@ -37,7 +37,7 @@ public final class NodeAnchorLedger implements AnchorLedger {
 
     @Override
     public Instant now() {
-        return ledger.now();
+        return ledger.hostTime();
     }
 
     @Override

@@ -123,8 +123,10 @@ public final class WitnessTask extends ServiceTask {
     }
 
     private boolean isPlausible(Progress.Stamped fixed, StampAttempt attempt) {
-        return !fixed.time().isBefore(attempt.since().minus(CLOCK_TOLERANCE))
-                && !fixed.time().isAfter(ledger.now().plus(CLOCK_TOLERANCE))
+        Instant latest = ledger.now().plus(CLOCK_TOLERANCE);
+        boolean isLedgerAhead = attempt.since().isAfter(latest);
+        return (isLedgerAhead || !fixed.time().isBefore(attempt.since().minus(CLOCK_TOLERANCE)))
+                && !fixed.time().isAfter(latest)
                 && fixed.expires().filter(end -> end.isBefore(fixed.time())).isEmpty();
     }
 

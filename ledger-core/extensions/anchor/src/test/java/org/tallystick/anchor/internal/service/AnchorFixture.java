@@ -33,6 +33,7 @@ final class AnchorFixture implements AnchorLedger {
     boolean isRunning = true;
     boolean dropsResponses;
     int blocksRead;
+    Duration ledgerLead = Duration.ZERO;
 
     private final Set<Long> news = new HashSet<>();
     private int recoveries;
@@ -93,7 +94,7 @@ final class AnchorFixture implements AnchorLedger {
 
     @Override
     public Instant now() {
-        return harness.now();
+        return harness.now().minus(ledgerLead);
     }
 
     @Override

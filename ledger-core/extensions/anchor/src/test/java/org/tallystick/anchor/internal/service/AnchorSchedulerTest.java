@@ -50,6 +50,17 @@ class AnchorSchedulerTest {
     }
 
     @Test
+    void theIntervalFollowsTheHostWhileLedgerTimeIsAheadAndStandsStill() throws Exception {
+        ledger.ledgerLead = Duration.ofDays(30);
+        long first = anchor();
+        ledger.work(Duration.ZERO);
+        assertThat(anchor()).isEqualTo(first);
+
+        ledger.ledgerLead = ledger.ledgerLead.minus(INTERVAL);
+        assertThat(anchor()).isGreaterThan(first);
+    }
+
+    @Test
     void anIdleLedgerGetsNoAnchorAndItsBlocksAreReadOnce() throws Exception {
         long first = anchor();
         ledger.harness.skip(2_500);

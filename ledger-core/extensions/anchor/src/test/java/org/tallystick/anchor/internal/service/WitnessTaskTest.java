@@ -78,6 +78,15 @@ class WitnessTaskTest {
         return String.join("\n", task.warnings(ledger.now()));
     }
 
+    @Test
+    void anAnchorThatIsDatedInTheFutureGetsItsStamp() throws Exception {
+        ledger.ledgerLead = Duration.ofDays(30);
+
+        settle(task());
+
+        assertThat(ledger.last().receipts()).isOne();
+    }
+
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,

@@ -48,6 +48,11 @@ public final class NodeTrusteeLedger implements TrusteeLedger {
     }
 
     @Override
+    public Instant hostTime() {
+        return ledger.hostTime();
+    }
+
+    @Override
     public Parameters limits() {
         return ledger.config().parameters();
     }

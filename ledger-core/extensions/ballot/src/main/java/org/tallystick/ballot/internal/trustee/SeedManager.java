@@ -129,7 +129,7 @@ final class SeedManager {
     /** Whether the poll has ended according to the contract, and also according to the approved terms and the local clock. */
     private static boolean hasEnded(PollView view) {
         Terms terms = view.terms();
-        return view.head().phase() == Phase.CLOSED && !view.ledger().now().isBefore(terms.closes());
+        return view.head().phase() == Phase.CLOSED && !view.ledger().hostTime().isBefore(terms.closes());
     }
 
     private PollAudit audit(PollView view) throws InterruptedException {

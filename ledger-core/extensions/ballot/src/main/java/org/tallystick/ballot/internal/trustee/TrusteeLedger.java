@@ -15,7 +15,13 @@ public interface TrusteeLedger {
     /** Returns the account's organisation and governor name, where present. */
     Set<String> organisations() throws InterruptedException;
 
+    /** Ledger time, by which polls open and close. */
     Instant now();
+
+    /** The host's time, for delays. Ledger time may be ahead of it. */
+    default Instant hostTime() {
+        return now();
+    }
 
     /** The active parameters. */
     Parameters limits();

@@ -48,7 +48,7 @@ final class TrusteePollTask extends ServiceTask {
     private volatile boolean isOver;
 
     TrusteePollTask(TrusteeLedger ledger, Poll contract, String poll, SeedFiles files) {
-        super(ledger::now);
+        super(ledger::hostTime);
         this.ledger = ledger;
         this.contract = contract;
         this.poll = poll;

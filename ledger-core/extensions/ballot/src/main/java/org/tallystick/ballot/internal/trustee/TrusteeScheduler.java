@@ -29,7 +29,7 @@ public final class TrusteeScheduler extends ServiceTask {
     private int stepsSinceScan;
 
     public TrusteeScheduler(TrusteeLedger ledger, Path seeds) {
-        super(ledger::now);
+        super(ledger::hostTime);
         this.ledger = ledger;
         this.seeds = seeds;
     }

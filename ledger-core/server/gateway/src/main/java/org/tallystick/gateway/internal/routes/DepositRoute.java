@@ -70,9 +70,7 @@ public final class DepositRoute {
         this.budgets = budgets;
         this.schemas = new ActiveSchemas(ledger);
         this.quotas = new GatewayDepositQuotas(
-                commitment -> attachments().isUnreferenced(commitment),
-                () -> ledger.hostTime().toEpochMilli(),
-                caches);
+                commitment -> attachments().isUnreferenced(commitment), budgets::monotonicMillis, caches);
     }
 
     public Route route() {

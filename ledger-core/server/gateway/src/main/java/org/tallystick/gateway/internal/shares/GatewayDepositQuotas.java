@@ -145,7 +145,7 @@ public final class GatewayDepositQuotas {
      * Creates unused quotas.
      *
      * @param isUnreferenced whether the node still stores a deposit that no finalised call references; must not block
-     * @param millis the clock
+     * @param millis a monotonic clock
      */
     public GatewayDepositQuotas(Predicate<Hash> isUnreferenced, LongSupplier millis, CacheShares caches) {
         this.portShares = caches.newSharesByTier(CacheShares.CacheKind.BODIES);

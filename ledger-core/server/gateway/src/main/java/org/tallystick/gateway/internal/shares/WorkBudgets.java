@@ -89,6 +89,11 @@ public final class WorkBudgets {
         }
     }
 
+    /** Returns the budgets' clock, in milliseconds from an arbitrary origin. */
+    public long monotonicMillis() {
+        return nanoTime.getAsLong() / 1_000_000;
+    }
+
     /** Whether a payer currently has budget for more work. */
     public synchronized boolean allows(GatewayPayer payer) {
         long now = nanoTime.getAsLong();
