@@ -166,6 +166,39 @@ public interface LedgerAttachments extends LedgerService {
     }
 
     /**
+     * Thrown when this node would have the only copy of a deposit: it is the class's sole custodian and has no mirror. Nothing
+     * is stored.
+     *
+     * <p>Retry: no.
+     *
+     * <p>Remedy: Set {@code attachment-mirror}, or add a second custodian.
+     */
+    final class NoMirrorException extends LedgerException {
+        private static final long serialVersionUID = 1L;
+
+        /** Creates the exception with a message that names the class and the remedy. */
+        public NoMirrorException(String message) {
+            super(message);
+        }
+    }
+
+    /**
+     * Thrown when an attachment is registered and not erased, but no custodian or mirror has an intact copy.
+     *
+     * <p>Retry: no.
+     *
+     * <p>Remedy: Put back a custodian's mirror, or have the sender submit the data again.
+     */
+    final class AttachmentLostException extends LedgerException {
+        private static final long serialVersionUID = 1L;
+
+        /** Creates the exception with a message that names the attachment and the remedy. */
+        public AttachmentLostException(String message) {
+            super(message);
+        }
+    }
+
+    /**
      * Stores an attachment locally and collects the custodians' signatures;
      * {@link AccountClient#call(org.tallystick.contract.Call)} does this automatically. This node must be a custodian of its
      * class. An attachment that no final call references is removed after an hour.
@@ -173,7 +206,7 @@ public interface LedgerAttachments extends LedgerService {
     CompletableFuture<Void> deposit(AccountId sender, Attachment<?> attachment);
 
     /**
-     * Deposits an attachment without its record class. Fails with {@link NotACustodianException}; with
+     * Deposits an attachment without its record class. Fails with {@link NotACustodianException} or {@link NoMirrorException}; with
      * {@link RevertedException} if the organisation has no such retention class; or with {@link LedgerBusyException} if a quota
      * is exhausted or too few custodians respond.
      *
@@ -191,6 +224,7 @@ public interface LedgerAttachments extends LedgerService {
      * @param reader an account that the application has authenticated
      * @param purpose the purpose of a grant; the data subject needs none
      * @param keys the reader's keys; needed only if this node is not a custodian
+     * @throws AttachmentLostException if no copy is left
      */
     OpenAttachment read(Hash commitment, AccountId reader, String purpose, Signer... keys);
 

@@ -17,7 +17,8 @@ import org.tallystick.support.TaskWarnings;
 public interface LedgerOperations {
     /**
      * Writes a backup as of the latest final block to a new file, and completes with that block once the file is on disk. One
-     * backup runs at a time. Votes are not included: see {@link org.tallystick.api.bootstrap.LedgerStores#restore}. Fails if the file exists or cannot be
+     * backup runs at a time. Keys, attachments and votes are not included: see
+     * {@link org.tallystick.api.bootstrap.LedgerStores#restore}. Fails if the file exists or cannot be
      * written, or if corrupt data is found, which starts a {@link #repair}.
      */
     CompletableFuture<BlockRef> backup(Path file);

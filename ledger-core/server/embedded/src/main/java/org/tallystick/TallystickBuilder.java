@@ -74,7 +74,8 @@ public final class TallystickBuilder {
     /**
      * Sets whether opening releases new and edited contracts, even if their version number is unchanged. Defaults to false. It
      * releases nothing, and logs a warning, unless this node is the ledger's only validator and its account the only governor.
-     * Development mode also logs each revert and exception of a contract with its source lines.
+     * Development mode also logs each revert and exception of a contract with its source lines, and stores attachments
+     * without the setting {@code attachment-mirror}.
      */
     public TallystickBuilder development(boolean enabled) {
         return setting(Setting.DEVELOPMENT.key(), Boolean.toString(enabled));

@@ -49,6 +49,7 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.spi.attachments.CustodianOptions;
 import org.tallystick.spi.attachments.CustodianSetup;
+import org.tallystick.spi.attachments.MirrorSetup;
 import org.tallystick.spi.attachments.SaltSource;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.storage.AttachmentStore;
@@ -70,6 +71,8 @@ public final class LedgerBuilder {
     private final List<Signer> additionalKeys = new ArrayList<>();
     private final List<LedgerService> services = new ArrayList<>();
     private Optional<Supplier<CustodianSetup>> attachments = Optional.empty();
+    private Optional<MirrorSetup> mirror = Optional.empty();
+    private boolean acceptsSingleCopies;
     private final List<Consumer<AttachmentRecords.ErasureOrder>> onErased = new ArrayList<>();
     private final Set<String> custodianFor = new HashSet<>();
     private final Set<String> declaredLosses = new HashSet<>();
@@ -240,7 +243,29 @@ public final class LedgerBuilder {
                 vault,
                 identity.nodeKey(),
                 SaltSource.SECURE,
-                new CustodianOptions(custodianFor, auditInterval, declaredLosses, onErased)));
+                new CustodianOptions(custodianFor, auditInterval, declaredLosses, onErased),
+                mirror.map(second -> MirrorPlacement.requireApart(second, store, storage)),
+                store.isDurable() && !acceptsSingleCopies));
+        return this;
+    }
+
+    /**
+     * Keeps a second copy of every attachment, including those already stored. A node that is the only custodian of a retention
+     * class accepts deposits only with a mirror. While the mirror is unreachable, the node confirms no erasure.
+     *
+     * @param store on another disk than the node's directory; the parent of its directory must exist
+     * @param vault for the mirror's own root key, on that other disk. Like the store, it must never be backed up
+     */
+    public LedgerBuilder attachmentMirror(AttachmentStore store, KeyVault vault) {
+        mirror = Optional.of(
+                new MirrorSetup(Objects.requireNonNull(store, "store"), Objects.requireNonNull(vault, "vault")));
+        return this;
+    }
+
+    /** Lets a sole custodian accept deposits without a mirror, as development mode does. They are lost with the node's disk. */
+    @Experimental
+    public LedgerBuilder acceptSingleCopies() {
+        acceptsSingleCopies = true;
         return this;
     }
 
@@ -283,10 +308,11 @@ public final class LedgerBuilder {
 
     /**
      * Declares that attachments, their vault or their access log are permanently lost, so that the node opens without them. The
-     * node destroys any remaining mismatched keys, and fetches the attachments from other custodians. Unless only the log was
+     * node destroys any remaining mismatched keys, and fetches the attachments from its mirror or other custodians. Unless only the log was
      * lost, the ledger records the loss, and erasure receipts for earlier attachments are never complete.
      *
      * <p>A code that health gives for derived data declares that this data is deleted. The node then only stops waiting for it.
+     * Health also gives codes for a lost mirror, and for erasure orders that are early by this node's clock.
      *
      * <p>The code of {@link Health.Cause#SUSPENDED} declares that no node has a block which this validator signed
      * and cannot fetch now. The validator then votes without its earlier votes, which can fork the ledger if such a block exists.

@@ -27,6 +27,7 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.attachments.AttachmentLink;
 import org.tallystick.spi.attachments.VolumeMarkerRecord;
+import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.WriteBatch;
@@ -39,9 +40,11 @@ final class NodeAttachmentLink implements AttachmentLink, VolumeMarkerRecord {
 
     private final NodeSupervisor supervisor;
     private final Ledger ledger;
+    private final NodeRuntime runtime;
     private final Optional<Projection> projection;
 
-    NodeAttachmentLink(NodeSupervisor supervisor, Ledger ledger, Optional<Projection> projection) {
+    NodeAttachmentLink(NodeSupervisor supervisor, Ledger ledger, NodeRuntime runtime, Optional<Projection> projection) {
+        this.runtime = runtime;
         this.supervisor = supervisor;
         this.ledger = ledger;
         this.projection = projection;
@@ -55,6 +58,11 @@ final class NodeAttachmentLink implements AttachmentLink, VolumeMarkerRecord {
     @Override
     public Instant now() {
         return ledger.now();
+    }
+
+    @Override
+    public Instant hostTime() {
+        return Instant.ofEpochMilli(runtime.wallClockMillis());
     }
 
     @Override

@@ -260,7 +260,7 @@ public final class NodeSupervisor {
 
     /** Attachments start last and close first, so the projection is available for as long as they confirm erasures. */
     private void startAttachments(AttachmentProvider provider, CustodianSetup setup, Ledger ledger) {
-        AttachmentLink link = new NodeAttachmentLink(this, ledger, service(Projection.class));
+        AttachmentLink link = new NodeAttachmentLink(this, ledger, runtime, service(Projection.class));
         CustodianService opened = provider.open(setup, link, runtime, config.verifier());
         attachments = Optional.of(opened);
         services.add(opened);

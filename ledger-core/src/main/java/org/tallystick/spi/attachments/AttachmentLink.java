@@ -27,8 +27,11 @@ public interface AttachmentLink {
 
     Hash chainId();
 
-    /** The node's wall clock. */
+    /** Ledger time: the earliest timestamp of the next block. It never goes back, even if the host's clock does. */
     Instant now();
+
+    /** The host's wall clock. */
+    Instant hostTime();
 
     /** Whether the node is synchronized and the ledger has a quorum. */
     boolean isRunning();

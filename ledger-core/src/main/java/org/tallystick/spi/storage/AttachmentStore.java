@@ -2,8 +2,10 @@ package org.tallystick.spi.storage;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A file store for one node's encrypted attachments, encrypted keys and access log. It is never included in a backup.
@@ -18,6 +20,9 @@ public interface AttachmentStore {
      */
     String COPY_LOST = "copy-lost";
 
+    /** The name of the file that identifies the node's mirror. While it exists, an erasure is confirmed only with that mirror. */
+    String MIRROR = "mirror";
+
     /** Writes the bytes of a file. */
     @FunctionalInterface
     interface FileContent {
@@ -25,7 +30,20 @@ public interface AttachmentStore {
         String writeTo(OutputStream out) throws IOException;
     }
 
-    /** Called once, before any other method. Removes partial files left by a crash, and returns all names and sizes. */
+    /** Returns the absolute path of the store's directory, if it has one. Never blocks. */
+    default Optional<Path> location() {
+        return Optional.empty();
+    }
+
+    /** Whether the files outlive the process. A store in memory, which is for tests, needs no mirror. */
+    default boolean isDurable() {
+        return true;
+    }
+
+    /**
+     * Removes partial files left by a crash, and returns all names and sizes. Called once, before any file is used; for a
+     * mirror, again after it was unreachable.
+     */
     Map<String, Long> open() throws IOException;
 
     /**

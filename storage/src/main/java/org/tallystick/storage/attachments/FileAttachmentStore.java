@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -85,6 +86,11 @@ public final class FileAttachmentStore implements AttachmentStore {
         if (size.get() + further > limit.getAsLong()) {
             throw new IOException("the disk quota has no space left for attachments; erase some, or raise the quota");
         }
+    }
+
+    @Override
+    public Optional<Path> location() {
+        return Optional.of(directory);
     }
 
     @Override

@@ -21,6 +21,7 @@ record NodeDisk(RocksDbStorage storage, FileAttachmentStore attachments) {
 
     /** Variant for a tenant whose usage of the host's database also counts towards the quota. */
     static NodeDisk of(NodeSettings settings, LongSupplier elsewhere) {
+        MirrorDirectory.requireApart(settings);
         RocksDbStorage storage = RocksDbStorage.at(settings.file(TenantFiles.STORE))
                 .withMarker(settings.file(NodeSettings.STORE_MARKER), settings.declaredLosses());
         Path attachments = settings.file("attachments");

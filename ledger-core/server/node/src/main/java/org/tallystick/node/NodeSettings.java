@@ -173,7 +173,7 @@ public final class NodeSettings implements AutoCloseable {
     }
 
     /** Returns the settings that define the organisation's keys. */
-    private NodeSettings organisation() {
+    NodeSettings organisation() {
         return host.orElse(this);
     }
 
@@ -590,7 +590,7 @@ public final class NodeSettings implements AutoCloseable {
             node.acceptDecidedCode();
         }
         if (host.orElse(this).flag(Setting.DEVELOPMENT)) {
-            node.logContractStackTraces();
+            node.logContractStackTraces().acceptSingleCopies();
         }
         each(Setting.RECOVERIES, text -> node.acceptRecovery(Hash.fromHex(text)));
         if (!text(Setting.CHECKPOINT).isEmpty()) {
@@ -605,6 +605,7 @@ public final class NodeSettings implements AutoCloseable {
             node.keeper(this::client);
         }
         each(Setting.HOLD_FOR, node::holdFor);
+        MirrorDirectory.addTo(node, this, GenesisCodec.chainId(genesis), vaults);
         each(Setting.DECLARE_LOSS, node::declareLoss);
         read(Setting.AUDIT_HOURS, hours -> node.auditEvery(Duration.ofHours(Integer.parseInt(hours))));
         return node.genesis(genesis)

@@ -45,7 +45,7 @@ public record Setting(String key, String preset, String meaning, Set<Trait> trai
     public static final Setting DEVELOPMENT = builtIn(
             "development",
             "false",
-            "Whether to create keys and a single-node network if they are missing, and to log the stack traces of contracts",
+            "Whether to create missing keys and a single-node network, log contract stack traces, and store attachments without a mirror",
             Trait.HOST_LEVEL,
             Trait.NOT_INHERITED);
     /** A name. */
@@ -160,6 +160,12 @@ public record Setting(String key, String preset, String meaning, Set<Trait> trai
             "",
             "Other organisations whose attachments this node consents to store, or * for all",
             Trait.LIST);
+    /** A path. */
+    public static final Setting ATTACHMENT_MIRROR = builtIn(
+            "attachment-mirror",
+            "",
+            "An existing directory on another disk for a second copy of attachments; a sole custodian needs one",
+            Trait.HOST_FILE);
     /** An integer from 1 to 8,784. */
     public static final Setting AUDIT_HOURS =
             builtIn("audit-hours", "24", "Interval in hours between audits of the attachments and their replicas");

@@ -56,6 +56,7 @@ record TenantMigrationSender(Tenants tenants, HostLink link) {
             tenants.files().complete(tenant);
         }
         tenants.files().requireAllVolumes(tenant);
+        MirrorDirectory.requireRedundant(tenants.settingsOf(slot.name), tenant.chain());
         long bytes = TenantArchive.of(tenants.files().of(slot.name)).bytes();
         TenantRecord leaving;
         try (HostConnection other = connect(address)) {
@@ -91,6 +92,8 @@ record TenantMigrationSender(Tenants tenants, HostLink link) {
             reclaim(slot, leaving);
             return;
         }
+        // Before the transfer, since the receiver may use the same directory.
+        MirrorDirectory.discard(tenants.settingsOf(slot.name), leaving.chain());
         Response response;
         try {
             response = send(leaving);

@@ -130,6 +130,7 @@ final class Tenants {
             files.clearRemovalMarker(tenant);
         } else if (tenant.stage() == Stage.DESTROYING) {
             files.requireRemovable(tenant);
+            MirrorDirectory.discard(settingsOf(tenant.name()), tenant.chain());
             files.remove(tenant);
             resources.dropSchema(tenant.name(), tenant.chain());
             registry.put(tenant.in(Stage.DESTROYED));

@@ -53,6 +53,7 @@ class TenantMigrationSenderIT {
     @TempDir
     private static Path directory;
 
+    private static Path mirror;
     private static TestHost one;
     private static TestHost two;
     private static TestHost them;
@@ -72,10 +73,13 @@ class TenantMigrationSenderIT {
 
     @BeforeAll
     static void start() throws IOException {
-        one = TestHost.withNewKeys(directory.resolve("one"), Map.of());
+        mirror = Files.createDirectory(directory.resolve("mirror"));
+        one = TestHost.withNewKeys(directory.resolve("one"), Map.of(Setting.ATTACHMENT_MIRROR, "../mirror"));
         two = one.sibling(
                 directory.resolve("two"),
                 Map.of(
+                        Setting.ATTACHMENT_MIRROR,
+                        mirror.toString(),
                         Setting.WATERMARKS,
                         directory.resolve("watermarks of two").toString()));
         them = TestHost.withNewKeys(directory.resolve("them"), Map.of());
@@ -157,7 +161,7 @@ class TenantMigrationSenderIT {
     }
 
     @Test
-    void attachmentsMoveWithTheirKeysAndAreDestroyedWithThem() {
+    void attachmentsMoveWithTheirKeysAndAreDestroyedWithThem() throws IOException {
         createNetwork("post", one);
         Ledger ledger = one.running("post");
         AccountClient controller = one.settings.client(ledger);
@@ -180,8 +184,19 @@ class TenantMigrationSenderIT {
                         .read(id, two.account(), "test")
                         .as(Letters.Letter.class)
                         .equals(letter));
+        String ofTenant = "glob:**/" + two.running("post").chainId().toHex().substring(0, 16) + "*";
+        awaitWithTimeout()
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(mirror).isDirectoryRecursivelyContaining("glob:**/data-" + id + "*"));
+        assertThat(two.running("post").attachments().warnings()).isEmpty();
+
+        Path unmounted = Files.move(mirror, directory.resolve("unmounted"));
+        assertThatThrownBy(() -> two.host.destroy("post")).hasMessageContainingAll("attachment-mirror", "mount");
+        assertThatThrownBy(() -> two.host.move("post", addressOf(one))).hasMessageContaining("attachment-mirror");
+        Files.move(unmounted, mirror);
         two.host.destroy("post");
         assertThat(two.directoryOf("post")).doesNotExist();
+        assertThat(mirror).isDirectoryNotContaining(ofTenant);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.tallystick.support.internal;
 
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
@@ -39,6 +40,22 @@ public final class LocalPaths {
                 throw e;
             }
             throw new IllegalArgumentException(notEncodable("the path " + text), e);
+        }
+    }
+
+    /** Whether a path is a directory or lies below it, after links are resolved. Neither has to exist. */
+    public static boolean isInside(Path path, Path directory) {
+        return resolved(absolute(path)).startsWith(resolved(absolute(directory)));
+    }
+
+    private static Path resolved(Path path) {
+        try {
+            return path.toRealPath();
+        } catch (IOException absent) {
+            Path parent = path.getParent();
+            return parent == null
+                    ? path
+                    : resolved(parent).resolve(path.getFileName()).normalize();
         }
     }
 

@@ -40,6 +40,11 @@ public final class InMemoryAttachments implements AttachmentStore, KeyVault {
     }
 
     @Override
+    public boolean isDurable() {
+        return false;
+    }
+
+    @Override
     public Map<String, Long> open() {
         return files.entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, file -> (long) file.getValue().length));

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
+import org.tallystick.api.LedgerAttachments;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.RevertedException;
 import org.tallystick.api.SubmitException;
@@ -42,18 +43,29 @@ final class HandlerExceptionMapper {
     RuntimeException forCaller(String operation, RuntimeException failure, boolean isStaff) {
         if (failure instanceof CompletionException && failure.getCause() instanceof RuntimeException cause) {
             return forCaller(operation, cause, isStaff);
+        } else if (failure.getCause() instanceof LedgerAttachments.AttachmentLostException lost) {
+            return forCaller(operation, lost, isStaff);
         } else if (failure instanceof OperationRejectedException || failure instanceof LedgerBusyException) {
             return failure;
         } else if (failure instanceof RevertedException reverted) {
             return ofRevert(operation, reverted, isStaff);
         } else if (failure instanceof Amount.OutOfRangeException) {
             return Operation.rejection("OutOfRange");
+        } else if (needsOperator(failure)) {
+            log.about(operation).warn("{} has failed: {}", operation, failure.getMessage());
+            return failure;
         } else if (failure instanceof LedgerException) {
             log.about(operation).warn("the ledger cannot serve {} now", operation, Throwables.withoutMessages(failure));
             return new LedgerBusyException("the ledger is temporarily unavailable");
         }
         return new IllegalStateException(
                 operation + " has failed", Throwables.withoutMessages(failure)); // the gateway logs it
+    }
+
+    /** A retry does not help, and the message has the remedy and only on-chain data. */
+    private static boolean needsOperator(Throwable failure) {
+        return failure instanceof LedgerAttachments.NoMirrorException
+                || failure instanceof LedgerAttachments.AttachmentLostException;
     }
 
     private RuntimeException ofRevert(String operation, RevertedException reverted, boolean isStaff) {
@@ -91,6 +103,7 @@ final class HandlerExceptionMapper {
     static String describe(Throwable failure) {
         boolean isPublic = failure instanceof RevertedException
                 || failure instanceof LedgerBusyException
+                || needsOperator(failure)
                 || failure instanceof SubmitException
                 || failure instanceof OperationRejectedException;
         return isPublic ? failure.getMessage() : failure.getClass().getName();

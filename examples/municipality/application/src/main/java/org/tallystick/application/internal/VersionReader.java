@@ -146,6 +146,11 @@ final class VersionReader {
                 return Optional.empty();
             }
             throw e;
+        } catch (LedgerAttachments.AttachmentLostException e) {
+            // The index and the overviews continue without a dossier that is unavailable.
+            LedgerBusyException unavailable = new LedgerBusyException("no custodian has a copy of a dossier");
+            unavailable.initCause(e);
+            throw unavailable;
         }
     }
 

@@ -378,9 +378,9 @@ final class AttachmentAccessLog {
         return new LogRoot(leaves.size(), MerkleTree.root(leaves));
     }
 
-    /** Uses block time, which a single wrong clock cannot move. */
-    synchronized void removeOld(Instant lastBlock) throws IOException {
-        long firstKept = AttachmentsContract.dayOf(lastBlock) - RETENTION_DAYS;
+    /** Deletes the days whose retention has ended at a time that is known to have passed. */
+    synchronized void removeOld(Instant elapsed) throws IOException {
+        long firstKept = AttachmentsContract.dayOf(elapsed) - RETENTION_DAYS;
         marker.discardReadingsBefore(firstKept);
         Set<Long> old = lines.headMap(firstKept).keySet();
         for (long day : old) {

@@ -56,8 +56,22 @@ final class AttachmentCopier {
         Hash commitment = request.commitment();
         inFlight.merge(commitment, 1, Integer::sum);
         return IoFutures.start(() -> copyIfAbsent(custodian, request, throttle))
-                .whenComplete((copied, failure) ->
-                        inFlight.compute(commitment, (same, copies) -> copies == 1 ? null : copies - 1));
+                .whenComplete((copied, failure) -> land(commitment));
+    }
+
+    /** Copies an attachment from the mirror, on the caller's thread. */
+    void restore(SealedFiles mirror, Hash commitment, String payer) throws IOException {
+        inFlight.merge(commitment, 1, Integer::sum);
+        try {
+            context.registry().requireUnerased(commitment);
+            context.files().putCopy(mirror, commitment, payer, context.runtime()::requireOpen);
+        } finally {
+            land(commitment);
+        }
+    }
+
+    private void land(Hash commitment) {
+        inFlight.compute(commitment, (same, copies) -> copies == 1 ? null : copies - 1);
     }
 
     private CompletableFuture<Void> copyIfAbsent(

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.tallystick.api.LedgerAttachments;
+import org.tallystick.api.LedgerAttachments.AttachmentLostException;
 import org.tallystick.api.LedgerAttachments.OpenAttachment;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
@@ -23,10 +24,11 @@ import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 
-/** Opens an attachment for a reader, from the local copy if it is intact, or else from the first custodian that serves it. */
+/** Opens an attachment for a reader, from the local copy if it is intact, or else from another custodian or the mirror. */
 final class AttachmentReader {
 
     private final CustodianContext context;
@@ -34,6 +36,7 @@ final class AttachmentReader {
     private final Hash commitment;
     private final List<Signer> keys;
     private final List<String> failures = new ArrayList<>();
+    private boolean mayExistElsewhere;
 
     private AttachmentReader(CustodianContext context, ReadPermission permission, List<Signer> keys) {
         this.context = context;
@@ -56,20 +59,60 @@ final class AttachmentReader {
     }
 
     private CompletableFuture<OpenAttachment> openOwnCopy() {
-        Registration entry = permission.entry();
         try {
-            context.store()
-                    .logAccess(
-                            entry,
-                            permission.reader(),
-                            permission.purpose(),
-                            entry.terms().dataClass().organisation());
-            ChunkSource file = context.files().source(commitment);
-            AttachmentContent content = AttachmentContent.open(file, commitment);
-            return completedFuture(new GuardedAttachment(entry, content, file, file, () -> permission.require(true)));
+            return completedFuture(openIn(context.files()));
         } catch (IOException e) {
             failures.add(e.getMessage());
             return openRemote();
+        }
+    }
+
+    private OpenAttachment openIn(SealedFiles files) throws IOException {
+        Registration entry = permission.entry();
+        context.store()
+                .logAccess(
+                        entry,
+                        permission.reader(),
+                        permission.purpose(),
+                        entry.terms().dataClass().organisation());
+        ChunkSource file = files.source(commitment);
+        AttachmentContent content = AttachmentContent.open(file, commitment);
+        return new GuardedAttachment(entry, content, file, file, () -> permission.require(true));
+    }
+
+    /** Runs after no custodian has delivered the attachment. */
+    private CompletableFuture<OpenAttachment> openLastResort() {
+        if (!context.mirror().mayHave(commitment)) {
+            return failedFuture(noCopy());
+        }
+        return context.lease().whenCurrent().thenApply(current -> {
+            context.registry().requireReader(commitment, permission.reader(), permission.purpose());
+            try {
+                return openIn(context.mirror().files());
+            } catch (IOException e) {
+                failures.add("its attachment-mirror did not deliver it; its health has the remedy");
+                throw noCopy();
+            }
+        });
+    }
+
+    private LedgerException noCopy() {
+        if (mayExistElsewhere || context.mirror().mayHave(commitment) || mayHaveOwnCopy()) {
+            return new LedgerBusyException("no custodian delivered the attachment " + failures);
+        }
+        context.registry().requireReader(commitment, permission.reader(), permission.purpose()); // unless just erased
+        return new AttachmentLostException("the attachment " + commitment + " is lost: no custodian has an intact copy,"
+                + " and a backup contains no attachments. If a custodian had a mirror, set attachment-mirror to that"
+                + " directory again. Otherwise have the sender submit the data again, and Erase this attachment");
+    }
+
+    /** A file that cannot be read is lost only if its volume is present. */
+    private boolean mayHaveOwnCopy() {
+        try {
+            context.files().requireVolume();
+            return context.files().verify(commitment);
+        } catch (IOException e) {
+            return true;
         }
     }
 
@@ -97,11 +140,13 @@ final class AttachmentReader {
 
     private CompletableFuture<OpenAttachment> openAtAny(Iterator<Custodian> custodians, ReadTicket ticket) {
         if (!custodians.hasNext()) {
-            return failedFuture(new LedgerBusyException("no custodian delivered the attachment " + failures));
+            return openLastResort();
         }
         Custodian custodian = custodians.next();
         return openAt(custodian, ticket).exceptionallyCompose(IoFutures.catching(IOException.class, failure -> {
             failures.add(custodian.organisation() + ": " + failure.getMessage());
+            String reason = String.valueOf(failure.getMessage());
+            mayExistElsewhere |= !reason.endsWith(SealedFiles.NOT_HELD) && !reason.endsWith(SealedFiles.CORRUPT);
             context.registry()
                     // the cause may be that read access has expired
                     .requireReader(commitment, permission.reader(), permission.purpose());

@@ -25,6 +25,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
 import org.tallystick.contract.attachments.AttachmentRecords.Expire;
 import org.tallystick.contract.attachments.AttachmentRecords.LogRootOf;
 import org.tallystick.contract.attachments.AttachmentRecords.OrderInTurn;
+import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contract.attachments.AttachmentRecords.RequireReader;
 import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
@@ -125,7 +126,7 @@ final class AttachmentRegistryClient implements CustodianStore.Registry {
 
     /** Returns the entry if the account currently has read access; otherwise throws {@link RevertedException} with the reason. */
     Registration requireReader(Hash commitment, AccountId reader, String purpose) {
-        return link.query(new RequireReader(commitment, reader, purpose, link.now()));
+        return link.query(new RequireReader(commitment, reader, purpose, CustodianClock.accessTime(link)));
     }
 
     /** Empty unless the attachment is registered, not erased, and in a class for which this node is a custodian. */
@@ -141,9 +142,14 @@ final class AttachmentRegistryClient implements CustodianStore.Registry {
         return link.query(new OrderInTurn(turn)).orElseThrow();
     }
 
-    /** Returns the organisations for which an {@link Expire} call would currently have an effect. */
-    List<String> dueOrganisations() {
-        return link.query(new DueFor(account, link.now()));
+    /** Returns an order that exists in this node's chain, by the number that it got when it was issued. */
+    ErasureOrder orderNumbered(long number) {
+        return link.query(new ReceiptOf(number)).orElseThrow().order();
+    }
+
+    /** Returns the organisations for which an {@link Expire} call would have an effect at a time. */
+    List<String> dueOrganisations(Instant at) {
+        return link.query(new DueFor(account, at));
     }
 
     boolean hasLogRoot(long day) {

@@ -1,8 +1,11 @@
 package org.tallystick.attachments.internal;
 
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.attachments.AttachmentRecords.CustodianTasks;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
@@ -45,6 +48,7 @@ final class AttachmentRegistryScanner {
     private final UnreferencedDeposits unreferenced;
     private final Replicator replicator;
     private final CustodyAuditor auditor;
+    private final SoleCopies soleCopies;
     private long entriesRead;
     private Optional<Pass> pass = Optional.empty();
     private long revisionsSeen; // the revision count in Duties when the last pass started
@@ -59,6 +63,7 @@ final class AttachmentRegistryScanner {
         this.unreferenced = unreferenced;
         this.replicator = replicator;
         this.auditor = auditor;
+        this.soleCopies = new SoleCopies(parts);
         this.passReadAt = runtime.nanoTime();
     }
 
@@ -70,6 +75,12 @@ final class AttachmentRegistryScanner {
         unreferenced.addAllFiles();
         replicator.clear();
         auditor.clear();
+        soleCopies.clear();
+    }
+
+    /** Thread-safe. */
+    List<String> warnings() {
+        return soleCopies.warnings();
     }
 
     boolean hasReadAll(CustodianTasks duties) {
@@ -91,6 +102,7 @@ final class AttachmentRegistryScanner {
         }
         entriesRead = read(entriesRead, duties.totals().entries(), false);
         pass.ifPresent(this::continuePass);
+        soleCopies.review();
     }
 
     private static boolean isInvitedToHold(CustodianTasks duties) {
@@ -125,12 +137,16 @@ final class AttachmentRegistryScanner {
     private long read(long first, long end, boolean isAudit) {
         long next = first;
         Map<DataClass, Boolean> heldClasses = new HashMap<>();
+        Set<DataClass> stored = new HashSet<>();
         for (int page = 0; page < MAX_PAGES_PER_READ && next < end; page++) {
             for (Registration entry : registry.entriesFrom(next)) {
                 unreferenced.remove(entry.commitment());
                 boolean isHeld = heldClasses.computeIfAbsent(entry.terms().dataClass(), this::isCustodianOf);
                 if (isHeld && entry.erasure().isEmpty()) {
                     replicateOrAudit(entry, isAudit);
+                    if (files.hasIntact(entry.commitment()) && stored.add(entry.terms().dataClass())) {
+                        soleCopies.add(entry.terms().dataClass());
+                    }
                 }
                 next++;
             }

@@ -114,7 +114,7 @@ final class AttachmentServer {
             throw new IOException("it has been erased, or your node is not its custodian");
         }
         return PeerRequestCodec.encodeChunk(
-                context.files().source(request.commitment()).read(request.index()));
+                source(request.commitment()).read(request.index()));
     }
 
     /** A custodian has access anyway, so it is trusted to vouch for the reader. */
@@ -124,7 +124,7 @@ final class AttachmentServer {
         if (!isCustodian(from, entry) && !isSignedByReader(ticket, from, request.commitment())) {
             throw new IOException("a node that is not a custodian needs the reader's keys");
         }
-        ChunkSource file = context.files().source(request.commitment());
+        ChunkSource file = source(request.commitment());
         context.store()
                 .logAccess(
                         entry,
@@ -132,6 +132,14 @@ final class AttachmentServer {
                         ticket.purpose(),
                         registry.organisationOf(from).orElse(""));
         return PeerRequestCodec.encodeChunk(file.read(request.index()));
+    }
+
+    /** The requesting node must not take an attachment for lost while this node's mirror may have it. */
+    private ChunkSource source(Hash commitment) throws IOException {
+        if (!context.files().hasIntact(commitment) && context.mirror().mayHave(commitment)) {
+            throw new IOException("it waits for the copy in its mirror");
+        }
+        return context.files().source(commitment);
     }
 
     private boolean isSignedByReader(ReadTicket ticket, NodeId from, Hash commitment) {

@@ -54,7 +54,8 @@ public final class AttachmentService implements CustodianService {
             CustodianStore store,
             AttachmentLink link,
             NodeRuntime nodeRuntime,
-            SignatureVerifier verifier) {
+            SignatureVerifier verifier) throws IOException {
+        AttachmentMirror mirror = new AttachmentMirror(setup, store);
         CustodianRuntime runtime = new CustodianRuntime(nodeRuntime);
         this.channel = new SealedChannel(link::send, link::bulkBytesReceived, runtime, link.chainId());
         this.context = new CustodianContext(
@@ -64,7 +65,9 @@ public final class AttachmentService implements CustodianService {
                 new CustodianLease(link::isRunning, runtime),
                 new TransferLimiter(runtime),
                 store,
-                new CustodianClient(channel, runtime));
+                new CustodianClient(channel, runtime),
+ mirror,
+ new CustodianClock(link, runtime, store));
         this.callbacks = nodeRuntime.callbacks("attachments-callbacks");
         this.finalBlocks = new ChangeSignal(runtime);
         this.unreferenced = new UnreferencedDeposits(store.files());
@@ -97,11 +100,12 @@ public final class AttachmentService implements CustodianService {
             Hash owner = StoreLabel.ownerOf(link.chainId(), self);
             LastCopies lastCopies = new LastCopies(link, self);
             CustodianStore store = CustodianStore.open(
-                    setup, link.markerRecord(), owner, recorded, lastCopies::isAnyMissingFrom, link::now);
+                    setup, link.markerRecord(), owner, recorded, lastCopies::isAnyMissingFrom, () -> CustodianClock.accessTime(link));
             return new AttachmentService(setup, store, link, runtime, verifier);
         } catch (StoreLossException loss) {
+            String then = setup.mirror().isPresent() ? ". It then copies the attachments back from its mirror" : "";
             throw new StorageException(
-                    StorageException.Kind.LOST, "the attachments cannot be opened: " + loss.advice(), loss);
+                    StorageException.Kind.LOST, "the attachments cannot be opened: " + loss.advice() + then, loss);
         } catch (IOException e) {
             throw new StorageException(
                     StorageException.Kind.IO, "the attachments cannot be opened: " + e.getMessage(), e);

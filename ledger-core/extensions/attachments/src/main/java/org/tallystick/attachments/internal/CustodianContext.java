@@ -12,6 +12,8 @@ import org.tallystick.spi.attachments.AttachmentLink;
  * @param limiter the transfer rate limiter
  * @param store the files, keys and access log
  * @param peers the client for other custodians
+ * @param mirror the second copies
+ * @param clock the time up to which data may be destroyed
  */
 record CustodianContext(
         AttachmentLink link,
@@ -20,7 +22,7 @@ record CustodianContext(
         CustodianLease lease,
         TransferLimiter limiter,
         CustodianStore store,
-        CustodianClient peers) {
+        CustodianClient peers, AttachmentMirror mirror, CustodianClock clock) {
 
     SealedFiles files() {
         return store.files();

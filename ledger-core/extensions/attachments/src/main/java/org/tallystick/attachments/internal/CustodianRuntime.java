@@ -40,6 +40,10 @@ final class CustodianRuntime {
         return runtime.nanoTime();
     }
 
+    long shiftMillis() {
+        return runtime.shiftMillis();
+    }
+
     boolean isIdle() {
         return runtime.isIdle();
     }

@@ -38,9 +38,11 @@ import org.tallystick.spi.storage.AttachmentStore;
  * store restored from an older copy is detected by its lower generation.
  */
 record CustodianStore(
+        AttachmentStore volume,
         SealedFiles files,
         AttachmentAccessLog log,
         DerivedDataLocations derived,
+        MirrorRecord mirrorRecord,
         Hash owner,
         Set<String> declaredLosses,
         SaltSource salts) {
@@ -106,7 +108,7 @@ record CustodianStore(
         DerivedDataLocations derived = new DerivedDataLocations(volume, existingFiles, declared);
         requireStoredOrDeclaredLost(derived, ring.label(), declared);
         SealedFiles files = new SealedFiles(volume, ring, marker, shares, existingFiles);
-        return new CustodianStore(files, log, derived, owner, declared, setup.salts());
+        return new CustodianStore(volume, files, log, derived, new MirrorRecord(volume, existingFiles), owner, declared, setup.salts());
     }
 
     /** If the keys are lost and the operator has declared the loss, restarts the log and replaces the key ring. */

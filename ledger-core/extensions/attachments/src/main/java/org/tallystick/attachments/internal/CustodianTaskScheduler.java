@@ -45,6 +45,10 @@ final class CustodianTaskScheduler {
     private final ErasureConfirmer confirmer;
     private final RetentionEnforcer enforcer;
     private final CustodianReconciler reconciler;
+    private final ErasureExecutor executor;
+    private final AttachmentRegistryScanner scanner;
+    private final MirrorReplicator mirrorReplicator;
+    private final RecurringTask mirrorTask;
     private final RecurringTask erasureTask;
     private final RecurringTask confirmationTask;
     private final RecurringTask fetchTask;
@@ -57,24 +61,24 @@ final class CustodianTaskScheduler {
         this.context = context;
         this.replicator = new Replicator(context, copier);
         this.auditor = new CustodyAuditor(context, options.auditInterval());
-        ErasureExecutor executor = new ErasureExecutor(context, copier::isInFlight, this::cancelWork);
+        this.executor = new ErasureExecutor(context, copier::isInFlight, this::cancelWork);
         this.confirmer = new ErasureConfirmer(context, executor, options.onErased());
         this.enforcer = new RetentionEnforcer(context);
-        this.reconciler = new CustodianReconciler(
-                context,
-                options.holdsFor(),
-                executor,
-                new AttachmentRegistryScanner(context, unnamed, replicator, auditor),
-                new ExpiredDepositSweeper(
-                        context.link(), context.runtime(), context.registry(), context.files(), unnamed),
-                enforcer);
+        this.scanner = new AttachmentRegistryScanner(context, unnamed, replicator, auditor);
+        ExpiredDepositSweeper sweeper = new ExpiredDepositSweeper(context, unnamed);
+        this.reconciler = new CustodianReconciler(context, options.holdsFor(), executor, scanner, sweeper, enforcer);
+        this.mirrorReplicator = new MirrorReplicator(
+                context, copier, unnamed, sweeper::startGracePeriod, options.auditInterval());
 
         CustodianRuntime runtime = context.runtime();
         this.erasureTask = new RecurringTask("erase", ERASURE_INTERVAL, runtime, this::erase);
         this.confirmationTask = new RecurringTask("confirm", ERASURE_INTERVAL, runtime, confirmer::round);
         this.fetchTask = new RecurringTask("fetch", FETCH_INTERVAL, runtime, this::fetch);
         RecurringTask expiring = new RecurringTask("expire", EXPIRY_INTERVAL, runtime, enforcer::round);
-        this.tasks = List.of(confirmationTask, erasureTask, expiring, fetchTask);
+        this.mirrorTask = new RecurringTask("mirror", FETCH_INTERVAL, runtime, this::mirror);
+        this.tasks = context.mirror().exists()
+                ? List.of(confirmationTask, erasureTask, expiring, fetchTask, mirrorTask)
+                : List.of(confirmationTask, erasureTask, expiring, fetchTask);
         RetryPolicy policy = RetryPolicy.of(Backoff.fixed(HEARTBEAT), "schedules the work on attachments")
                 .withTolerance(failure -> TOLERATED_FAILURES)
                 .withSanitizer(SafeText::thrown);
@@ -126,6 +130,9 @@ final class CustodianTaskScheduler {
         return reconciler.run().thenAccept(hasLeftWork -> {
             confirmationTask.wake();
             fetchTask.wake();
+            if (context.mirror().exists()) {
+ mirrorTask.wake();
+ }
             if (hasLeftWork) {
                 erasureTask.wake();
             }
@@ -135,6 +142,13 @@ final class CustodianTaskScheduler {
     private CompletableFuture<Void> fetch() {
         replicator.dispatch();
         auditor.dispatch();
+        return IoFutures.done();
+    }
+
+    private CompletableFuture<Void> mirror() throws IOException {
+        if (mirrorReplicator.round()) {
+            mirrorTask.wake();
+        }
         return IoFutures.done();
     }
 
@@ -155,6 +169,9 @@ final class CustodianTaskScheduler {
                         replicator.warnings(),
                         auditor.findings().warnings(),
                         reconciler.warnings(),
+ executor.warnings(),
+ scanner.warnings(),
+ context.mirror().warnings(),
                         enforcer.warnings())
                 .flatMap(List::stream)
                 .toList();

@@ -59,7 +59,12 @@ final class CustodyAuditor {
         this.interval = interval;
         this.unaudited = new PayerBacklog(SealedFiles.MAX_FILES, MAX_BACKOFF, context.runtime()::nanoTime);
         this.threads = context.runtime().newPool("audits");
-        this.nextAudit = context.runtime().nanoTime() + Math.min(interval.toNanos(), INITIAL_DELAY.toNanos());
+        this.nextAudit = context.runtime().nanoTime() + firstDelay(interval).toNanos();
+    }
+
+    /** Returns the time from startup to the first audit. */
+    static Duration firstDelay(Duration interval) {
+        return interval.compareTo(INITIAL_DELAY) < 0 ? interval : INITIAL_DELAY;
     }
 
     /** Returns true once per interval. The caller then passes every locally stored entry to {@link #include}. */

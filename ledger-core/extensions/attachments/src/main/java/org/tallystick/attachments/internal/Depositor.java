@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.LedgerAttachments.DepositDraft;
 import org.tallystick.api.LedgerAttachments.Deposited;
+import org.tallystick.api.LedgerAttachments.NoMirrorException;
 import org.tallystick.api.LedgerAttachments.NotACustodianException;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.codec.MalformedException;
@@ -69,12 +70,14 @@ final class Depositor {
         return consent.awaitRules(dataClass, rules -> isCustodian(rules) && hasEnoughCustodians(rules, dataClass))
                 .thenCompose(rules -> {
                     requireCustodians(rules, dataClass);
+                    boolean needsMirror = needsMirror(rules, dataClass);
                     Hash random = context.store().salts().next();
                     SaltSource salts = SaltSource.derivedFrom(draft.random(), random);
                     return context.lease()
                             .whenCurrent()
                             .thenApply(
                                     compute(current -> store(termsOf(sender, draft, dataClass), draft.fields(), salts)))
+                            .thenApply(compute(unsigned -> needsMirror ? mirrored(unsigned) : unsigned))
                             .thenCompose(unsigned -> collectCustody(unsigned, rules))
                             .thenApply(deposit -> new Deposited(deposit, random));
                 });
@@ -104,6 +107,34 @@ final class Depositor {
         } else if (!rules.invited().isEmpty() && !hasEnoughCustodians(rules, dataClass)) {
             throw new LedgerBusyException("too few nodes hold " + name + adviceOnConsent(rules));
         }
+    }
+
+    /** Whether the mirror must make the second copy, because no other custodian does. */
+    private boolean needsMirror(ClassRules rules, DataClass dataClass) {
+        boolean isSole = SoleCopies.isSoleCustodian(context, rules, dataClass);
+        if (isSole && context.mirror().isLacking()) {
+            throw new NoMirrorException("this node is the only custodian of " + dataClass.name() + " of "
+                    + dataClass.organisation() + ", and a backup contains no attachments, so it needs a second copy: "
+                    + AttachmentMirror.SETTING + ". While you develop, development=true accepts a single copy");
+        }
+        return isSole && context.mirror().isConfigured();
+    }
+
+    private Deposit mirrored(Deposit unsigned) throws IOException {
+        try {
+            context.mirror().store(unsigned.commitment(), context.runtime()::requireOpen);
+            return unsigned;
+        } catch (AttachmentMirror.UnavailableException e) {
+            discard(unsigned.commitment());
+            // The cause names paths and a loss code, which are for the operator.
+            throw new LedgerBusyException("its attachment-mirror cannot take the second copy; its health has the remedy");
+        }
+    }
+
+    /** Erases a deposit that no call can reference. */
+    private void discard(Hash commitment) throws IOException {
+        context.files().erase(List.of(commitment));
+        unreferenced.remove(commitment);
     }
 
     private static String adviceOnCustodians(ClassRules rules) {
@@ -157,8 +188,7 @@ final class Depositor {
                 .thenCompose(paced -> collector.collect(unsigned, rules))
                 .thenApply(custody -> new Deposit(unsigned.terms(), unsigned.root(), custody))
                 .exceptionallyCompose(IoFutures.catching(LedgerBusyException.class, tooFew -> {
-                    context.files().erase(List.of(commitment)); // no call can reference it
-                    unreferenced.remove(commitment);
+                    discard(commitment);
                     throw tooFew;
                 }));
     }

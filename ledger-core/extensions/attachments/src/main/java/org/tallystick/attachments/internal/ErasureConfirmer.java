@@ -2,6 +2,7 @@ package org.tallystick.attachments.internal;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -11,14 +12,16 @@ import java.util.function.Consumer;
 import org.tallystick.api.Projection;
 import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
+import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.attachments.AttachmentLink;
 import org.tallystick.support.internal.RateLimit;
 import org.tallystick.support.internal.RateLimiter;
 
 /**
- * Confirms erasures on-chain, once the {@link ErasureExecutor} has executed the order and the application's listeners and the
- * projection have deleted their derived data. Runs on a dedicated thread, so a slow application cannot delay erasure.
+ * Confirms erasures on-chain, once the {@link ErasureExecutor} has executed the order, the mirror has no copy left, and
+ * the application's listeners and the projection have deleted their derived data.
+ * Runs on a dedicated thread, so a slow application cannot delay erasure.
  */
 final class ErasureConfirmer {
 
@@ -30,6 +33,8 @@ final class ErasureConfirmer {
     private final AttachmentRegistryClient registry;
     private final CustodianLease lease;
     private final CustodianStore store;
+    private final AttachmentMirror mirror;
+    private final ErasureDeadlines deadlines;
     private final ErasureExecutor executor;
     private final List<Consumer<ErasureOrder>> listeners;
     private final CustodianRuntime runtime;
@@ -43,6 +48,8 @@ final class ErasureConfirmer {
         this.registry = parts.registry();
         this.lease = parts.lease();
         this.store = parts.store();
+        this.mirror = parts.mirror();
+        this.deadlines = new ErasureDeadlines(parts);
         this.executor = executor;
         this.listeners = listeners;
         this.runtime = parts.runtime();
@@ -136,9 +143,29 @@ final class ErasureConfirmer {
             return IoFutures.done();
         }
         store.files().requirePresent();
+        if (mirror.exists() && !eraseInMirror(ready.lastTurn())) {
+            return IoFutures.done();
+        }
         if (!rateLimiter.tryAcquire(1, runtime.nanoTime())) {
             return IoFutures.done();
         }
         return registry.call(new Confirm(last.turn(), last.turnHash())).thenRun(() -> settledTurn = last.turn());
+    }
+
+    /** Returns false if the mirror has the last copy of an attachment whose deadline has not passed. */
+    private boolean eraseInMirror(long lastTurn) throws IOException {
+        SealedFiles copies = mirror.files();
+        List<Hash> named = new ArrayList<>();
+        for (long turn = settledTurn + 1; turn <= lastTurn; turn++) {
+            ErasureOrder order = registry.order(turn);
+            for (Hash commitment : order.commitments()) {
+                if (copies.all().contains(commitment) && !deadlines.isDue(order, commitment)) {
+                    return false;
+                }
+                named.add(commitment);
+            }
+        }
+        mirror.erase(named);
+        return true;
     }
 }

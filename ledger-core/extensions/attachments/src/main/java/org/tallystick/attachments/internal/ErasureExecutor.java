@@ -1,10 +1,11 @@
 package org.tallystick.attachments.internal;
 
 import java.io.IOException;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.attachments.AttachmentLink;
@@ -28,7 +29,11 @@ final class ErasureExecutor {
     private final SealedFiles files;
     private final Predicate<Hash> isInFlight;
     private final Consumer<Hash> cancelWork;
+    private final CustodianClock clock;
+    private final ErasureDeadlines deadlines;
+    private final DeferredErasures deferred;
     private volatile Progress progress;
+    private long readTurn; // the files of the orders up to this one are erased or deferred
     private boolean hasStarted;
 
     /**
@@ -41,6 +46,9 @@ final class ErasureExecutor {
         this.link = parts.link();
         this.registry = parts.registry();
         this.files = parts.files();
+        this.clock = parts.clock();
+        this.deadlines = new ErasureDeadlines(parts);
+        this.deferred = new DeferredErasures(parts.store().declaredLosses());
         this.isInFlight = isInFlight;
         this.cancelWork = cancelWork;
         this.progress = new Progress(new ChainRollbackDetector(link), 0);
@@ -50,8 +58,15 @@ final class ErasureExecutor {
         return progress;
     }
 
+    /** Thread-safe. */
+    List<String> warnings() {
+        return deferred.warnings();
+    }
+
     /** Restarts from the first order of the node's current chain. */
     void reset() {
+        readTurn = 0;
+        deferred.clear();
         progress = new Progress(new ChainRollbackDetector(link), 0);
     }
 
@@ -59,29 +74,41 @@ final class ErasureExecutor {
      * Executes the orders up to a sequence number. An order is complete only when none of its attachments is in flight, because
      * that copy would outlive the erasure.
      *
-     * @return whether all these orders have been executed
+     * @return whether all these orders have been executed, apart from files that wait for their {@link ErasureDeadlines}
      */
     boolean executeUpTo(long lastTurn) throws IOException {
-        if (!hasStarted && files.all().size() < lastTurn) {
+        if (!hasStarted && files.all().size() < lastTurn && deadlines.areAllDue()) {
             eraseByEntries(lastTurn);
         }
         hasStarted = true;
-        long carriedOut = progress.turn();
+        long carriedOut = readTurn;
         boolean waitsForCopy = false;
-        List<Hash> held = new ArrayList<>();
-        for (long turn = progress.turn() + 1; turn <= lastTurn; turn++) {
-            List<Hash> named = registry.order(turn).commitments();
+        for (long turn = readTurn + 1; turn <= lastTurn; turn++) {
+            ErasureOrder order = registry.order(turn);
+            List<Hash> named = order.commitments();
             // Check in-flight transfers before stored files, so that a transfer finishing in between is not missed.
             waitsForCopy |= named.stream().anyMatch(isInFlight);
-            named.stream().filter(files.all()::contains).forEach(held::add);
+            named.stream().filter(files.all()::contains).forEach(held -> deferred.add(held, order, deadlines.deadline(order, held)));
             named.forEach(cancelWork);
             if (!waitsForCopy) {
                 carriedOut = turn;
             }
         }
-        files.erase(held);
-        progress = new Progress(progress.history(), carriedOut);
+        eraseDue();
+        readTurn = carriedOut;
+        progress = new Progress(progress.history(), Math.min(carriedOut, deferred.lastCompleteTurn()));
         return !waitsForCopy;
+    }
+
+    private void eraseDue() throws IOException {
+        if (deferred.isEmpty()) {
+            files.erase(List.of()); // destroys the keys of failed writes
+            return;
+        }
+        Instant now = clock.elapsed();
+        List<Hash> due = deferred.dueAt(now);
+        files.erase(due);
+        deferred.remove(due, now);
     }
 
     /**
@@ -94,6 +121,6 @@ final class ErasureExecutor {
                         .flatMap(Registration::erasure)
                         .isPresent())
                 .toList());
-        progress = new Progress(progress.history(), lastTurn);
+        readTurn = lastTurn;
     }
 }

@@ -17,8 +17,8 @@ import org.tallystick.support.internal.RateLimit;
 import org.tallystick.support.internal.RateLimiter;
 
 /**
- * Erases deposits that have expired or were withdrawn on-chain. The local clock triggers the check, but only the time of a
- * final block decides, so clock skew cannot lose data. Rounds must not overlap.
+ * Erases deposits that have expired or were withdrawn on-chain. Both the {@link CustodianClock} and the time of a final
+ * block must have passed the expiry, so one wrong clock cannot lose data. Rounds must not overlap.
  */
 final class ExpiredDepositSweeper {
 
@@ -38,6 +38,7 @@ final class ExpiredDepositSweeper {
     private final CustodianRuntime runtime;
     private final AttachmentRegistryClient registry;
     private final SealedFiles files;
+    private final CustodianClock clock;
     private final UnreferencedDeposits unreferenced;
     private final RateLimiter timeBlocks = new RateLimiter(TIME_BLOCK_LIMIT);
     private final RestoreGracePeriod gracePeriod;
@@ -48,16 +49,12 @@ final class ExpiredDepositSweeper {
     private long withdrawalsRead; // the number of the last withdrawal read
     private volatile int deferredFiles; // files whose erasure the last round deferred
 
-    ExpiredDepositSweeper(
-            AttachmentLink link,
-            CustodianRuntime runtime,
-            AttachmentRegistryClient registry,
-            SealedFiles files,
-            UnreferencedDeposits unreferenced) {
-        this.link = link;
-        this.runtime = runtime;
-        this.registry = registry;
-        this.files = files;
+    ExpiredDepositSweeper(CustodianContext parts, UnreferencedDeposits unreferenced) {
+        this.link = parts.link();
+        this.runtime = parts.runtime();
+        this.registry = parts.registry();
+        this.files = parts.files();
+        this.clock = parts.clock();
         this.unreferenced = unreferenced;
         this.gracePeriod = new RestoreGracePeriod(runtime::nanoTime);
     }
@@ -86,11 +83,10 @@ final class ExpiredDepositSweeper {
 
     /** Erases expired deposits. Call only while the node is in sync and has read all entries. */
     CompletableFuture<Void> sweep() throws IOException {
-        long overdueBefore = link.now().minus(AttachmentsContract.DEPOSIT_TTL).toEpochMilli();
+        long overdueBefore = clock.elapsed().minus(AttachmentsContract.DEPOSIT_TTL).toEpochMilli();
         long blockTime = link.head().timestamp().toEpochMilli();
         List<Hash> expiredDeposits = new ArrayList<>();
         boolean needsLaterBlock = false;
-        boolean isReprieved = gracePeriod.isActive();
         for (Hash commitment : unreferenced.all()) {
             long validUntil = files.find(commitment).map(SealedFile::validUntil).orElse(0L);
             if (validUntil >= overdueBefore) {
@@ -104,6 +100,7 @@ final class ExpiredDepositSweeper {
                 unreferenced.remove(commitment);
             }
         }
+        boolean isReprieved = gracePeriod.isActive(); // last, since restoring a file from the mirror starts it
         deferredFiles = isReprieved ? expiredDeposits.size() : 0;
         if (!isReprieved) {
             files.erase(expiredDeposits);

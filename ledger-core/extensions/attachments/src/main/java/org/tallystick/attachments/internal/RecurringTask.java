@@ -65,6 +65,7 @@ final class RecurringTask {
         if (cause instanceof StoreLossException loss) {
             return "This node serves no attachments and confirms no erasures: " + loss.advice() + ".";
         } else if (cause instanceof KeyRing.VolumeChangedException
+                || cause instanceof AttachmentMirror.UnavailableException
                 || cause instanceof DerivedDataLocations.UnreachableLocationException) {
             return cause.getMessage();
         }

@@ -122,7 +122,7 @@ final class Replicator {
                 .map(queue -> "This node lacks " + queue.getValue() + " of the attachments that it stores for "
                         + SafeText.line(queue.getKey())
                         + ", and is requesting them from the other custodians. If this persists, check this disk and"
-                        + " their nodes.")
+                        + " their nodes. If no custodian or attachment-mirror has them, they are lost; Erase them.")
                 .toList();
     }
 }

@@ -4,9 +4,11 @@ import static org.tallystick.attachments.internal.IoFutures.step;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.tallystick.contract.attachments.AttachmentRecords.AnchorLog;
 import org.tallystick.contract.attachments.AttachmentRecords.Expire;
 import org.tallystick.model.SafeText;
@@ -32,9 +34,12 @@ final class RetentionEnforcer {
     private final AttachmentRegistryClient registry;
     private final CustodianLease lease;
     private final AttachmentAccessLog log;
+    private final CustodianClock clock;
+    private final ExpiryGuard guard;
     private final KeyedRateLimiter<String> foreignExpiries = new KeyedRateLimiter<>(FOREIGN_EXPIRY_LIMIT);
     private final RestoreGracePeriod gracePeriod;
     private volatile List<String> deferred = List.of(); // organisations whose erasures the last round deferred
+    private volatile List<String> early = List.of(); // those whose erasures are due by ledger time only
     private ChainRollbackDetector rollbackDetector;
     private long anchoredDay; // the last day whose root is anchored in that history
 
@@ -44,6 +49,8 @@ final class RetentionEnforcer {
         this.registry = parts.registry();
         this.lease = parts.lease();
         this.log = parts.store().log();
+        this.clock = parts.clock();
+        this.guard = new ExpiryGuard(parts);
         this.rollbackDetector = new ChainRollbackDetector(link);
         this.gracePeriod = new RestoreGracePeriod(runtime::nanoTime);
     }
@@ -58,13 +65,19 @@ final class RetentionEnforcer {
 
     /** Thread-safe. */
     List<String> warnings() {
-        return deferred.stream()
+        Stream<String> afterRollback = deferred.stream()
                 .map(organisation -> "The ledger may have been rolled back, so this node holds back the erasures of "
                         + SafeText.line(organisation)
                         + " that are due, for up to an hour or until the next start. If lost blocks had cancelled one"
                         + " or extended a retention period, use SetHold now, or stop the node and restore a later"
-                        + " backup.")
-                .toList();
+                        + " backup.");
+        Stream<String> afterJump = early.stream()
+                .map(organisation -> "Ledger time is ahead of the time that this node trusts, so it holds back erasures of "
+                        + SafeText.line(organisation)
+                        + ". Check the clock: a sole validator trusts a forward jump, or downtime, only after a day. If"
+                        + " ledger time has jumped ahead, erasures resume as the clock reaches it, or after you restore"
+                        + " a backup from before the jump.");
+        return Stream.concat(afterRollback, afterJump).toList();
     }
 
     CompletableFuture<Void> round() {
@@ -76,13 +89,22 @@ final class RetentionEnforcer {
             anchoredDay = 0;
             startGracePeriod();
         }
-        List<String> due = registry.dueOrganisations();
+        Instant elapsed = clock.elapsed();
+        List<String> due = registry.dueOrganisations(elapsed).stream()
+                .filter(organisation -> guard.isSafe(organisation, elapsed))
+                .toList();
+        early = guard.isLedgerAheadOf(elapsed)
+                ? registry.dueOrganisations(link.now()).stream()
+                        .filter(organisation -> !due.contains(organisation))
+                        .toList()
+                : List.of();
         boolean isReprieved = gracePeriod.isActive();
         deferred = isReprieved ? due : List.of();
         return IoFutures.inSequence(isReprieved ? List.<String>of() : due, this::expire)
                 .thenCompose(step(expired -> anchorPastDays()))
                 .thenCompose(step(anchored -> {
-                    log.removeOld(link.head().timestamp());
+                    log.removeOld(CustodianClock.earlier(link.head().timestamp(), elapsed));
+ clock.save();
                     return IoFutures.done();
                 }));
     }

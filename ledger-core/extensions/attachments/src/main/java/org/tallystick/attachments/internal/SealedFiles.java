@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.tallystick.internal.crypto.AesGcm;
 import org.tallystick.model.Hash;
@@ -28,6 +29,11 @@ public final class SealedFiles {
 
     static final int MAX_FILES = 2_000_000;
 
+    /** The reasons that a node gives for having no usable copy. Other nodes, also of earlier versions, send the same words. */
+    static final String NOT_HELD = "this node does not hold it";
+
+    static final String CORRUPT = "its local file is corrupt";
+
     private final AttachmentStore store;
     private final KeyRing ring;
     private final VolumeMarker marker;
@@ -40,6 +46,8 @@ public final class SealedFiles {
     private final BitSet taken = new BitSet(); // in use or dirty; this and the following fields are guarded by this
     private final BitSet dirty = new BitSet();
     private final Set<String> orphans = new HashSet<>(); // files in dirty slots
+    private Consumer<Hash> onStored = commitment -> {};
+    private Consumer<Hash> onErased = commitment -> {};
 
     /** Writes an attachment's plaintext. */
     public interface PlainWriter {
@@ -120,6 +128,12 @@ public final class SealedFiles {
         marker.follow(next.mark().id());
     }
 
+    /** Sets the listeners for new and erased attachments. They run under this object's lock, and must not block. */
+    synchronized void onChange(Consumer<Hash> stored, Consumer<Hash> erased) {
+        onStored = stored;
+        onErased = erased;
+    }
+
     /** Reserves capacity for the organisations that this node stores for. */
     void reserveFor(Collection<String> organisations) {
         quotas.reserveFor(organisations);
@@ -158,10 +172,19 @@ public final class SealedFiles {
         return draft.content;
     }
 
+    /** Durably stores another store's attachment under a key of this one, and checks it against its commitment. */
+    void putCopy(SealedFiles from, Hash commitment, String payer, Runnable beforeChunk) throws IOException {
+        SealedFile file = from.find(commitment).orElseThrow(() -> new IOException(NOT_HELD));
+        ChunkSource source = from.source(commitment);
+        AttachmentContent content = AttachmentContent.open(source, commitment);
+        put(payer, Instant.ofEpochMilli(file.validUntil()), beforeChunk, out -> content.copy(source, out));
+    }
+
     private synchronized void countAndAdd(SealedFile file) throws IOException {
         requireVolume();
         marker.fileStored(held.size() + (held.containsKey(file.commitment()) ? 0L : 1L));
         add(file);
+        onStored.accept(file.commitment());
     }
 
     /** A file being written, and the resources it has acquired so far. */
@@ -261,7 +284,7 @@ public final class SealedFiles {
 
     /** Returns an attachment's plaintext chunks. An unreadable chunk marks the attachment as corrupt. */
     public ChunkSource source(Hash commitment) throws IOException {
-        SealedFile file = find(commitment).orElseThrow(() -> new IOException("this node does not hold it"));
+        SealedFile file = find(commitment).orElseThrow(() -> new IOException(NOT_HELD));
         ChunkSource source =
                 index -> read(file, index < 0 ? Math.max(0, file.chunks() - 1) : requireChunk(file, index));
         return source.cached();
@@ -280,7 +303,7 @@ public final class SealedFiles {
             byte[] sealed = store.read(file.name(), from, (int) Math.min(SealedFile.SEALED_CHUNK, file.size() - from));
             byte[] plain = cipher(file.slot())
                     .open(index, sealed)
-                    .orElseThrow(() -> new IOException("its local file is corrupt"));
+                    .orElseThrow(() -> new IOException(CORRUPT));
             return new Chunk(file.plainSize(), plain);
         } catch (IOException e) {
             if (file.equals(held.get(file.commitment()))) {
@@ -309,7 +332,10 @@ public final class SealedFiles {
     /** Destroys the keys of the given attachments and of failed writes, then deletes their files. Retry after an exception. */
     public synchronized void erase(Collection<Hash> commitments) throws IOException {
         for (Hash commitment : commitments) {
-            Optional.ofNullable(held.remove(commitment)).ifPresent(this::discard);
+            if (held.containsKey(commitment)) {
+                onErased.accept(commitment); // first, so that no listener takes the file for lost
+                discard(held.remove(commitment));
+            }
             corrupt.remove(commitment);
         }
         if (dirty.isEmpty()) {

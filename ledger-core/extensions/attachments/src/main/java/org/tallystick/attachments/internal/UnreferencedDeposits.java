@@ -46,7 +46,12 @@ final class UnreferencedDeposits {
 
     /** Treats every stored file as unreferenced until the scanner has read its registry entry. */
     void addAllFiles() {
-        files.all().forEach(commitment -> origins.putIfAbsent(commitment, Optional.empty()));
+        files.all().forEach(this::addFound);
+    }
+
+    /** Adds a file of unknown origin. */
+    void addFound(Hash commitment) {
+        origins.putIfAbsent(commitment, Optional.empty());
     }
 
     void add(Hash commitment, Origin origin) {

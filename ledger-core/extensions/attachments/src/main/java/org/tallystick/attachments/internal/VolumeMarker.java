@@ -18,6 +18,8 @@ import org.tallystick.spi.storage.AttachmentStore;
  * is stored and decremented before one is removed.
  */
 final class VolumeMarker {
+    static final int RECORD_BYTES = Hash.SIZE + 3 * Long.BYTES;
+
     private static final String COUNTER = "file-count";
     private static final int COUNTER_BYTES = 2 * Long.BYTES;
 
@@ -26,7 +28,7 @@ final class VolumeMarker {
         static final Watermark NOTHING = new Watermark(Hash.ZERO, 0, 0, 0);
 
         byte[] encode() {
-            return ByteBuffer.allocate(Hash.SIZE + 3 * Long.BYTES)
+            return ByteBuffer.allocate(RECORD_BYTES)
                     .put(store.toArray())
                     .putLong(files)
                     .putLong(day)
@@ -77,6 +79,11 @@ final class VolumeMarker {
         if (!watermark.store().equals(store)) {
             watermark = new Watermark(store, files, 0, 0);
         }
+    }
+
+    /** Records the followed store before it has a file. */
+    synchronized void save() throws IOException {
+        persist(watermark);
     }
 
     /** Throws if the volume has been replaced by an older copy since it was opened. */

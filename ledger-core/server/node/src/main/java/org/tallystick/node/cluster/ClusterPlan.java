@@ -26,6 +26,8 @@ import org.tallystick.support.GitIgnore;
 final class ClusterPlan {
     private static final int DEFAULT_VALIDATORS = 4;
 
+    private static final String MIRROR = "attachment-mirror";
+
     String network = "local";
     int validators = DEFAULT_VALIDATORS;
     int observers;
@@ -46,8 +48,11 @@ final class ClusterPlan {
         ClusterFile file = isNew ? newFile(ports) : resumedFile(directory, ports);
         Files.createDirectories(directory);
         GitIgnore.directory(
-                directory, List.of(ClusterFile.NAME, TestNetworkWriter.GENESIS_FILE), file.names()::contains);
+                directory, List.of(ClusterFile.NAME, TestNetworkWriter.GENESIS_FILE), name -> name.equals(MIRROR) || file.names().contains(name));
         file.save(directory); // first, so that an interrupted creation can be resumed
+        if (validators == 1) {
+            Files.createDirectories(directory.resolve(MIRROR));
+        }
         if (Files.exists(genesis)) {
             updateSettings(directory, file);
             return;
@@ -119,6 +124,9 @@ final class ClusterPlan {
         List<String> addresses = new ArrayList<>(
                 file.ports().stream().map(port -> "127.0.0.1:" + port).toList());
         Map<Setting, String> values = new HashMap<>(settings);
+        if (validators == 1) { // only then can a class have a sole custodian
+            values.putIfAbsent(Setting.ATTACHMENT_MIRROR, "../" + MIRROR);
+        }
         values.put(Setting.LISTEN, addresses.remove(node));
         values.put(Setting.PEERS, String.join(",", addresses));
         return values;

@@ -37,7 +37,7 @@ class CustodianReconcilerTest {
                 new ErasureExecutor(parts, commitment -> false, commitment -> {}),
                 new AttachmentRegistryScanner(
                         parts, unnamed, replicator, new CustodyAuditor(parts, Duration.ofDays(1))),
-                new ExpiredDepositSweeper(link, parts.runtime(), parts.registry(), parts.files(), unnamed),
+                new ExpiredDepositSweeper(parts, unnamed),
                 new RetentionEnforcer(parts));
     }
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,24 +36,9 @@ class CustodianTaskSchedulerTest {
         link.isInvited = false;
         InMemoryAttachments disk = new InMemoryAttachments();
         CustodianOptions options = new CustodianOptions(Set.of(), Duration.ofDays(1), Set.of(), List.of(notified::add));
-        CustodianStore store = CustodianStore.open(
-                new CustodianSetup(disk, disk, ScriptedLink.SELF, SaltSource.SECURE, options),
-                link.markerRecord(),
-                StoreLabel.ownerOf(link.chainId(), ScriptedLink.SELF.publicKey()),
-                StoreMark.NONE,
-                files -> false,
-                link::now);
-        CustodianRuntime runtime = time.runtime();
-        parts = new CustodianContext(
-                link,
-                runtime,
-                new AttachmentRegistryClient(link, ScriptedLink.SELF, runtime),
-                new CustodianLease(link::isRunning, runtime),
-                new TransferLimiter(runtime),
-                store,
-                new CustodianClient(new SealedChannel(link::send, node -> 0, runtime, link.chainId()), runtime));
+        parts = ScriptedCustodian.assemble(link, time, new CustodianSetup(disk, disk, ScriptedLink.SELF, SaltSource.SECURE, options, Optional.empty(), false));
         taskScheduler = new CustodianTaskScheduler(
-                parts, options, new AttachmentCopier(parts), new UnreferencedDeposits(store.files()));
+                parts, options, new AttachmentCopier(parts), new UnreferencedDeposits(parts.files()));
         taskScheduler.start();
         time.pass(SECOND);
     }

@@ -32,12 +32,11 @@ class ExpiredDepositSweeperTest {
 
     @BeforeEach
     void depositWhatACallCanNameUntilNow() throws IOException {
-        InMemoryAttachments disk = new InMemoryAttachments();
-        files = new SealedFiles(disk, disk, disk.open());
+        CustodianContext parts = ScriptedCustodian.assemble(link, time);
+        files = parts.files();
         deposit = store(Hash.ZERO);
         unnamed = new UnreferencedDeposits(files);
-        AttachmentRegistryClient register = new AttachmentRegistryClient(link, ScriptedLink.SELF, time.runtime());
-        sweeper = new ExpiredDepositSweeper(link, time.runtime(), register, files, unnamed);
+        sweeper = new ExpiredDepositSweeper(parts, unnamed);
     }
 
     private Hash store(Hash terms) throws IOException {
@@ -61,6 +60,14 @@ class ExpiredDepositSweeperTest {
         assertThat(files.find(deposit)).isEmpty();
         assertThat(unnamed.all()).isEmpty();
         assertThat(link.calls).isEmpty();
+    }
+
+    @Test
+    void aDepositThatIsOverdueOnlyByLedgerTimeIsKept() throws IOException {
+        link.hostClock = Optional.of(NOW);
+        sweep(MUCH_LATER, MUCH_LATER);
+
+        assertThat(files.all()).containsExactly(deposit);
     }
 
     @Test

@@ -3,6 +3,7 @@ package org.tallystick.attachments.internal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.spi.attachments.CustodianOptions;
@@ -17,8 +18,12 @@ final class ScriptedCustodian {
     static CustodianContext assemble(ScriptedLink link, SimulatedTime time) throws IOException {
         InMemoryAttachments disk = new InMemoryAttachments();
         CustodianOptions options = new CustodianOptions(Set.of(), Duration.ofDays(1), Set.of(), List.of());
+        return assemble(link, time, new CustodianSetup(disk, disk, ScriptedLink.SELF, SaltSource.SECURE, options, Optional.empty(), false));
+    }
+
+    static CustodianContext assemble(ScriptedLink link, SimulatedTime time, CustodianSetup setup) throws IOException {
         CustodianStore store = CustodianStore.open(
-                new CustodianSetup(disk, disk, ScriptedLink.SELF, SaltSource.SECURE, options),
+                setup,
                 link.markerRecord(),
                 StoreLabel.ownerOf(link.chainId(), ScriptedLink.SELF.publicKey()),
                 StoreMark.NONE,
@@ -33,6 +38,8 @@ final class ScriptedCustodian {
                 new CustodianLease(link::isRunning, runtime),
                 new TransferLimiter(runtime),
                 store,
-                new CustodianClient(new SealedChannel(link::send, node -> 0, runtime, link.chainId()), runtime));
+                new CustodianClient(new SealedChannel(link::send, node -> 0, runtime, link.chainId()), runtime),
+ new AttachmentMirror(setup, store),
+ new CustodianClock(link, runtime, store));
     }
 }

@@ -69,6 +69,10 @@ final class ScriptedLink implements AttachmentLink {
     final List<Withdrawal> withdrawals = new ArrayList<>();
     final List<Custodian> custodians = new ArrayList<>(List.of(TOWN, ARCHIVE));
     Instant clock = NOW;
+
+    /** The host's clock, if it differs from ledger time. */
+    Optional<Instant> hostClock = Optional.empty();
+
     Instant blockTime = NOW;
     boolean isInvited = true;
     boolean isStoreUnused = true;
@@ -216,6 +220,11 @@ final class ScriptedLink implements AttachmentLink {
     @Override
     public Instant now() {
         return clock;
+    }
+
+    @Override
+    public Instant hostTime() {
+        return hostClock.orElse(clock);
     }
 
     @Override

@@ -158,6 +158,10 @@ public final class HttpProblem extends RuntimeException {
             return problem;
         } else if (failure instanceof LedgerAttachments.NotACustodianException) {
             return new HttpProblem(ProblemType.NOT_A_HOLDER, failure.getMessage());
+        } else if (failure instanceof LedgerAttachments.NoMirrorException) {
+            return new HttpProblem(ProblemType.NO_MIRROR, failure.getMessage());
+        } else if (failure instanceof LedgerAttachments.AttachmentLostException) {
+            return new HttpProblem(ProblemType.ATTACHMENT_LOST, failure.getMessage());
         } else if (failure instanceof HistoryUnavailableException unavailable) {
             ProblemType type = unavailable.isNotFinalYet() ? ProblemType.NOT_FINAL_YET : ProblemType.PRUNED;
             return new HttpProblem(type, failure.getMessage());

@@ -176,6 +176,22 @@ public enum ProblemType {
      */
     NOT_A_HOLDER(HttpStatus.CONFLICT),
     /**
+     * This node is the sole custodian of the attachment's class, and has no mirror.
+     *
+     * <p>Retry: no.
+     *
+     * <p>Remedy: Its operator sets {@code attachment-mirror}.
+     */
+    NO_MIRROR(HttpStatus.CONFLICT),
+    /**
+     * No custodian or mirror has a copy of the attachment.
+     *
+     * <p>Retry: no.
+     *
+     * <p>Remedy: Put back a custodian's mirror, or submit the data again.
+     */
+    ATTACHMENT_LOST(HttpStatus.CONFLICT),
+    /**
      * This node does not retain the block, state or key history.
      *
      * <p>Retry: no.

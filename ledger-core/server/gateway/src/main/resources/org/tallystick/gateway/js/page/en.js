@@ -150,6 +150,9 @@ export const EN = {
   'problem.INSUFFICIENT_FUNDS': 'Your balance does not cover the fee.',
   'problem.QUOTA_EXCEEDED': 'The quota of your organisation or account is used up. Try again later, or ask for more.',
   'problem.NOT_ADMITTED': 'Your account is not admitted. Ask a gatekeeper.',
+  'problem.NO_MIRROR':
+    'This node cannot keep a second copy, so nothing is stored. Its operator must set attachment-mirror.',
+  'problem.ATTACHMENT_LOST': 'No copy of this data is left. Ask the sender to submit it again.',
   'problem.NOT_A_HOLDER':
     'This node does not store such personal data. Use the block explorer of the responsible organisation.',
   'problem.UnknownClass':

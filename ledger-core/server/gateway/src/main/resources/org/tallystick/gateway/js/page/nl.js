@@ -154,6 +154,9 @@ export const NL = {
   'problem.QUOTA_EXCEEDED':
     'Het quotum van uw organisatie of account is op. Probeer het later opnieuw, of vraag om meer.',
   'problem.NOT_ADMITTED': 'Uw account is niet toegelaten. Vraag het een poortwachter.',
+  'problem.NO_MIRROR':
+    'Deze node kan geen tweede kopie bewaren, dus er is niets opgeslagen. De beheerder moet attachment-mirror instellen.',
+  'problem.ATTACHMENT_LOST': 'Er is geen kopie van deze gegevens meer. Vraag de afzender ze opnieuw in te dienen.',
   'problem.NOT_A_HOLDER':
     'Deze node bewaart zulke persoonsgegevens niet. Gebruik de pagina van de verantwoordelijke organisatie.',
   'problem.UnknownClass':

@@ -36,8 +36,12 @@ public record TenantFiles(Path home) {
     /** The signing watermark that arrived with a migration, until the tenant opens. Each host may keep it elsewhere. */
     public static final String MOVED_WATERMARK = "watermark.moved";
 
-    private static final String ATTACHMENTS = "attachments";
-    private static final String LOST = "lost";
+    /** The subdirectory of the attachments. */
+    public static final String ATTACHMENTS = "attachments";
+
+    /** The file with which an operator declares that a tenant's missing files are lost, and not just unmounted. */
+    public static final String LOST = "lost";
+
     private static final String REMOVING = "removing";
     private static final String RESTORING = "restoring";
     private static final String RESTORED = "restored";
@@ -277,7 +281,11 @@ public record TenantFiles(Path home) {
 
     /** Runs first, so that remnants of deleted attachments on the disk cannot be decrypted. */
     private static void overwriteRootKey(Path directory) throws IOException {
-        Path vault = directory.resolve(VAULT);
+        overwrite(directory.resolve(VAULT));
+    }
+
+    /** Destroys the root key in a vault file, if there is one. */
+    public static void overwrite(Path vault) throws IOException {
         if (Files.isRegularFile(vault)) {
             try (RandomAccessFile file = new RandomAccessFile(vault.toFile(), "rw")) {
                 file.write(new byte[Math.toIntExact(file.length())]);
