@@ -104,7 +104,8 @@ class AttachmentClockJumpIT {
         assertThat(node.receipt(order).missing()).hasSize(1);
 
         node.restoreBlocks();
-        String code = lossCodeIn(catchThrowable(() -> node.open(builder -> builder.development(true))).getMessage());
+        String code = lossCodeIn(catchThrowable(() -> node.open(builder -> builder.development(true)))
+                .getMessage());
         node.open(builder -> builder.development(true).setting("declare-loss", code));
         assertThat(node.read(ordered)).isEqualTo("Daan");
         assertThat(node.read(expired)).isEqualTo("Saartje");

@@ -224,7 +224,9 @@ class AttachmentMirrorIT {
     }
 
     private void assertStaysUnconfirmed(long order) {
-        eventually().during(Duration.ofSeconds(2)).until(() -> node.receipt(order).missing().size() == 1);
+        eventually()
+                .during(Duration.ofSeconds(2))
+                .until(() -> node.receipt(order).missing().size() == 1);
     }
 
     /** Leaves an empty mount point. */

@@ -82,7 +82,8 @@ final class SoleCustodianFixture implements AutoCloseable {
 
     void defineClass(int days, int cancellationHours) {
         decide(new AccessContract.Grant(
-                new AccessContract.Holder("controller", ledger.account().id(), "town"), AccessContract.Terms.UNLIMITED));
+                new AccessContract.Holder("controller", ledger.account().id(), "town"),
+                AccessContract.Terms.UNLIMITED));
         setClass(days, cancellationHours);
     }
 

@@ -490,7 +490,9 @@ class SafeDefaultsIT {
     }
 
     private MemberNode openWithController() {
-        MemberNode assen = MemberNode.open(home("assen"), node -> node.contracts(new SchoolCosts()).setting("attachment-mirror", directory.toString()));
+        MemberNode assen = MemberNode.open(
+                home("assen"),
+                node -> node.contracts(new SchoolCosts()).setting("attachment-mirror", directory.toString()));
         assen.cli(
                 "propose call access Grant holder.role=controller holder.account=assen holder.scope=assen terms.upTo=0");
         return assen;

@@ -21,14 +21,16 @@ final class MirrorPlacement {
                 .map(Path::getParent)
                 .filter(parent -> parent.getParent() != null)
                 .filter(parent -> blocks.location().map(Path::getParent).equals(Optional.of(parent)));
-        mirror.store().location().ifPresent(place -> Stream.of(home, own.location(), blocks.location())
-                .flatMap(Optional::stream)
-                .filter(directory -> LocalPaths.isInside(place, directory))
-                .findFirst()
-                .ifPresent(directory -> {
-                    throw new IllegalArgumentException("the attachmentMirror " + place + " is inside " + directory
-                            + " and would be lost with it; choose a directory on another disk");
-                }));
+        mirror.store()
+                .location()
+                .ifPresent(place -> Stream.of(home, own.location(), blocks.location())
+                        .flatMap(Optional::stream)
+                        .filter(directory -> LocalPaths.isInside(place, directory))
+                        .findFirst()
+                        .ifPresent(directory -> {
+                            throw new IllegalArgumentException("the attachmentMirror " + place + " is inside "
+                                    + directory + " and would be lost with it; choose a directory on another disk");
+                        }));
         return mirror;
     }
 }

@@ -19,4 +19,10 @@ import org.tallystick.support.Experimental;
  */
 @Experimental
 public record CustodianSetup(
-        AttachmentStore store, KeyVault vault, Signer nodeKey, SaltSource salts, CustodianOptions options, Optional<MirrorSetup> mirror, boolean needsSecondCopy) {}
+        AttachmentStore store,
+        KeyVault vault,
+        Signer nodeKey,
+        SaltSource salts,
+        CustodianOptions options,
+        Optional<MirrorSetup> mirror,
+        boolean needsSecondCopy) {}

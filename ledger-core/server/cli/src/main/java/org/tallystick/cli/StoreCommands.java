@@ -43,7 +43,9 @@ final class StoreCommands {
     /** The store's directories. The database is last, because its presence marks the store as complete. */
     private static final List<String> PARTS = List.of("votes", "db");
 
-    @Command(name = "backup", description = "Write the running node's store into a new file, without keys and attachments.")
+    @Command(
+            name = "backup",
+            description = "Write the running node's store into a new file, without keys and attachments.")
     static final class BackUp implements Remote {
         @Parameters(paramLabel = "FILE", description = "The backup.")
         private Path file;
@@ -55,7 +57,7 @@ final class StoreCommands {
             }
             long height = node.ledger().operations().backup(file).join().height();
             return Reply.ok(file + " has the ledger up to block " + height + ". It has no keys and no attachments;"
- + " attachments come back only from other custodians or an attachment-mirror.")
+                            + " attachments come back only from other custodians or an attachment-mirror.")
                     .with("height", Long.toString(height));
         }
     }

@@ -78,6 +78,31 @@ class AttachmentCommandsTest {
 
     @Test
     @Tag("slow")
+    void aSoleCustodianWithoutAMirrorNamesTheSetting() throws Exception {
+        try (LocalCluster cluster = LocalCluster.in(directory.resolve("cluster"))
+                .validators(1)
+                .names("town")
+                .contract(new Costs())
+                .setting(Setting.ATTACHMENT_MIRROR, "")
+                .create()) {
+            Ledger ledger = cluster.start(0);
+            NodeSettings settings = new NodeSettings("", Map.of(Setting.DIRECTORY, directory.toString()));
+            settings.createKeys();
+            node = new RunningNode(ledger, settings);
+            cluster.decide(new SetClass(
+                    new DataClass("town", "benefits"),
+                    1,
+                    0,
+                    List.of(ledger.nodeId().key())));
+            Files.writeString(directory.resolve("scan.pdf"), "%PDF");
+            Files.writeString(directory.resolve("fields"), "bill.child=Saartje\nbill.scan=scan.pdf\n");
+
+            assertThat(run("call costs Claim @fields amount=5", Exit.USAGE)).contains("set attachment-mirror");
+        }
+    }
+
+    @Test
+    @Tag("slow")
     void aCallDepositsItsPersonalRecordsOnlyIfAllOfItFits() throws Exception {
         try (LocalCluster cluster = LocalCluster.in(directory.resolve("cluster"))
                 .validators(1)

@@ -45,7 +45,9 @@ record MirrorDirectory(Path files, Path vault) {
     static void requireApart(NodeSettings settings) {
         for (NodeSettings owner : List.of(settings, settings.organisation())) {
             Path home = owner.path(Setting.DIRECTORY);
-            if (configured(settings).filter(mirror -> LocalPaths.isInside(mirror, home)).isPresent()) {
+            if (configured(settings)
+                    .filter(mirror -> LocalPaths.isInside(mirror, home))
+                    .isPresent()) {
                 throw settings.wrong(
                         Setting.ATTACHMENT_MIRROR,
                         "it is inside " + home + " and would be lost with it; choose a directory on another disk");
@@ -55,9 +57,10 @@ record MirrorDirectory(Path files, Path vault) {
 
     private static Optional<MirrorDirectory> of(NodeSettings settings, Hash chainId) {
         return configured(settings).map(mirror -> {
-            Hash node = AccountCodec.idOf(settings.identity().nodeKey().publicKey()).hash();
-            String name = chainId.toHex().substring(0, ID_DIGITS) + "-"
-                    + node.toHex().substring(0, ID_DIGITS);
+            Hash node =
+                    AccountCodec.idOf(settings.identity().nodeKey().publicKey()).hash();
+            String name =
+                    chainId.toHex().substring(0, ID_DIGITS) + "-" + node.toHex().substring(0, ID_DIGITS);
             return new MirrorDirectory(mirror.resolve(name), mirror.resolve(name + ".vault"));
         });
     }

@@ -424,7 +424,8 @@ public final class NodeHost implements AutoCloseable {
             boolean isRepeated = recordOf(name).stage() == Stage.DESTROYING;
             if (!isRepeated) {
                 tenants.files().requireAllVolumes(recordHere(name));
-                MirrorDirectory.requirePresent(tenants.settingsOf(name), recordOf(name).chain());
+                MirrorDirectory.requirePresent(
+                        tenants.settingsOf(name), recordOf(name).chain());
             }
             record(slot, recordOf(name).in(Stage.DESTROYING));
         });

@@ -57,7 +57,8 @@ class TenantQuotaIT {
 
     @BeforeAll
     static void start(@TempDir Path mirror) {
-        us = TestHost.withNewKeys(directory, Map.of(Setting.QUOTA_MB, "16", Setting.ATTACHMENT_MIRROR, mirror.toString()));
+        us = TestHost.withNewKeys(
+                directory, Map.of(Setting.QUOTA_MB, "16", Setting.ATTACHMENT_MIRROR, mirror.toString()));
         us.options = builder -> builder.contract(new Scans());
         us.start();
         template = new LedgerTemplate(

@@ -104,7 +104,8 @@ public final class SimCustodian {
         SimVolume.Mount mount = volume.mount(incarnation);
         CustodianOptions options =
                 new CustodianOptions(storesFor, auditInterval, declaredLosses, List.of(this::deleteDerivedData));
-        return new CustodianSetup(mount, mount, new RecordingSigner(), this::nextSalt, options, Optional.empty(), false);
+        return new CustodianSetup(
+                mount, mount, new RecordingSigner(), this::nextSalt, options, Optional.empty(), false);
     }
 
     private Hash nextSalt() {

@@ -121,7 +121,8 @@ final class AttachmentMirror {
         if (ring.label().isNone()) {
             ring.relabel(new StoreLabel(own.owner(), new StoreMark(own.salts().next(), 1), false));
         }
-        SealedFiles files = new SealedFiles(mirror.store(), ring, marker, new VolumeQuotas(mirror.store()), existingFiles);
+        SealedFiles files =
+                new SealedFiles(mirror.store(), ring, marker, new VolumeQuotas(mirror.store()), existingFiles);
         files.reserveFor(List.of(PAYER));
         marker.save();
         return files;

@@ -144,7 +144,8 @@ final class AttachmentRegistryScanner {
                 boolean isHeld = heldClasses.computeIfAbsent(entry.terms().dataClass(), this::isCustodianOf);
                 if (isHeld && entry.erasure().isEmpty()) {
                     replicateOrAudit(entry, isAudit);
-                    if (files.hasIntact(entry.commitment()) && stored.add(entry.terms().dataClass())) {
+                    if (files.hasIntact(entry.commitment())
+                            && stored.add(entry.terms().dataClass())) {
                         soleCopies.add(entry.terms().dataClass());
                     }
                 }

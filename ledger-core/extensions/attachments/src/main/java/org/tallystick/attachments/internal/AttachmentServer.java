@@ -113,8 +113,7 @@ final class AttachmentServer {
         if (!mayCopy) {
             throw new IOException("it has been erased, or your node is not its custodian");
         }
-        return PeerRequestCodec.encodeChunk(
-                source(request.commitment()).read(request.index()));
+        return PeerRequestCodec.encodeChunk(source(request.commitment()).read(request.index()));
     }
 
     /** A custodian has access anyway, so it is trusted to vouch for the reader. */

@@ -54,7 +54,8 @@ public final class AttachmentService implements CustodianService {
             CustodianStore store,
             AttachmentLink link,
             NodeRuntime nodeRuntime,
-            SignatureVerifier verifier) throws IOException {
+            SignatureVerifier verifier)
+            throws IOException {
         AttachmentMirror mirror = new AttachmentMirror(setup, store);
         CustodianRuntime runtime = new CustodianRuntime(nodeRuntime);
         this.channel = new SealedChannel(link::send, link::bulkBytesReceived, runtime, link.chainId());
@@ -66,8 +67,8 @@ public final class AttachmentService implements CustodianService {
                 new TransferLimiter(runtime),
                 store,
                 new CustodianClient(channel, runtime),
- mirror,
- new CustodianClock(link, runtime, store));
+                mirror,
+                new CustodianClock(link, runtime, store));
         this.callbacks = nodeRuntime.callbacks("attachments-callbacks");
         this.finalBlocks = new ChangeSignal(runtime);
         this.unreferenced = new UnreferencedDeposits(store.files());
@@ -100,7 +101,12 @@ public final class AttachmentService implements CustodianService {
             Hash owner = StoreLabel.ownerOf(link.chainId(), self);
             LastCopies lastCopies = new LastCopies(link, self);
             CustodianStore store = CustodianStore.open(
-                    setup, link.markerRecord(), owner, recorded, lastCopies::isAnyMissingFrom, () -> CustodianClock.accessTime(link));
+                    setup,
+                    link.markerRecord(),
+                    owner,
+                    recorded,
+                    lastCopies::isAnyMissingFrom,
+                    () -> CustodianClock.accessTime(link));
             return new AttachmentService(setup, store, link, runtime, verifier);
         } catch (StoreLossException loss) {
             String then = setup.mirror().isPresent() ? ". It then copies the attachments back from its mirror" : "";

@@ -22,7 +22,9 @@ record CustodianContext(
         CustodianLease lease,
         TransferLimiter limiter,
         CustodianStore store,
-        CustodianClient peers, AttachmentMirror mirror, CustodianClock clock) {
+        CustodianClient peers,
+        AttachmentMirror mirror,
+        CustodianClock clock) {
 
     SealedFiles files() {
         return store.files();

@@ -108,7 +108,8 @@ record CustodianStore(
         DerivedDataLocations derived = new DerivedDataLocations(volume, existingFiles, declared);
         requireStoredOrDeclaredLost(derived, ring.label(), declared);
         SealedFiles files = new SealedFiles(volume, ring, marker, shares, existingFiles);
-        return new CustodianStore(volume, files, log, derived, new MirrorRecord(volume, existingFiles), owner, declared, setup.salts());
+        return new CustodianStore(
+                volume, files, log, derived, new MirrorRecord(volume, existingFiles), owner, declared, setup.salts());
     }
 
     /** If the keys are lost and the operator has declared the loss, restarts the log and replaces the key ring. */

@@ -67,8 +67,8 @@ final class CustodianTaskScheduler {
         this.scanner = new AttachmentRegistryScanner(context, unnamed, replicator, auditor);
         ExpiredDepositSweeper sweeper = new ExpiredDepositSweeper(context, unnamed);
         this.reconciler = new CustodianReconciler(context, options.holdsFor(), executor, scanner, sweeper, enforcer);
-        this.mirrorReplicator = new MirrorReplicator(
-                context, copier, unnamed, sweeper::startGracePeriod, options.auditInterval());
+        this.mirrorReplicator =
+                new MirrorReplicator(context, copier, unnamed, sweeper::startGracePeriod, options.auditInterval());
 
         CustodianRuntime runtime = context.runtime();
         this.erasureTask = new RecurringTask("erase", ERASURE_INTERVAL, runtime, this::erase);
@@ -131,8 +131,8 @@ final class CustodianTaskScheduler {
             confirmationTask.wake();
             fetchTask.wake();
             if (context.mirror().exists()) {
- mirrorTask.wake();
- }
+                mirrorTask.wake();
+            }
             if (hasLeftWork) {
                 erasureTask.wake();
             }
@@ -169,9 +169,9 @@ final class CustodianTaskScheduler {
                         replicator.warnings(),
                         auditor.findings().warnings(),
                         reconciler.warnings(),
- executor.warnings(),
- scanner.warnings(),
- context.mirror().warnings(),
+                        executor.warnings(),
+                        scanner.warnings(),
+                        context.mirror().warnings(),
                         enforcer.warnings())
                 .flatMap(List::stream)
                 .toList();

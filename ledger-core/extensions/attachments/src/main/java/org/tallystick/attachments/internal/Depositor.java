@@ -127,7 +127,8 @@ final class Depositor {
         } catch (AttachmentMirror.UnavailableException e) {
             discard(unsigned.commitment());
             // The cause names paths and a loss code, which are for the operator.
-            throw new LedgerBusyException("its attachment-mirror cannot take the second copy; its health has the remedy");
+            throw new LedgerBusyException(
+                    "its attachment-mirror cannot take the second copy; its health has the remedy");
         }
     }
 

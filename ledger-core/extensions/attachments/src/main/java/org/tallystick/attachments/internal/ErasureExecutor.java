@@ -88,7 +88,9 @@ final class ErasureExecutor {
             List<Hash> named = order.commitments();
             // Check in-flight transfers before stored files, so that a transfer finishing in between is not missed.
             waitsForCopy |= named.stream().anyMatch(isInFlight);
-            named.stream().filter(files.all()::contains).forEach(held -> deferred.add(held, order, deadlines.deadline(order, held)));
+            named.stream()
+                    .filter(files.all()::contains)
+                    .forEach(held -> deferred.add(held, order, deadlines.deadline(order, held)));
             named.forEach(cancelWork);
             if (!waitsForCopy) {
                 carriedOut = turn;

@@ -83,7 +83,8 @@ final class ExpiredDepositSweeper {
 
     /** Erases expired deposits. Call only while the node is in sync and has read all entries. */
     CompletableFuture<Void> sweep() throws IOException {
-        long overdueBefore = clock.elapsed().minus(AttachmentsContract.DEPOSIT_TTL).toEpochMilli();
+        long overdueBefore =
+                clock.elapsed().minus(AttachmentsContract.DEPOSIT_TTL).toEpochMilli();
         long blockTime = link.head().timestamp().toEpochMilli();
         List<Hash> expiredDeposits = new ArrayList<>();
         boolean needsLaterBlock = false;

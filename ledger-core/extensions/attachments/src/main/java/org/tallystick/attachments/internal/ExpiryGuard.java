@@ -40,7 +40,8 @@ final class ExpiryGuard {
         if (refusedAt.containsKey(organisation)) {
             return false;
         }
-        boolean isSafe = affectsNothingBetween(organisation, elapsed.plus(TOLERANCE), context.link().now());
+        boolean isSafe = affectsNothingBetween(
+                organisation, elapsed.plus(TOLERANCE), context.link().now());
         if (!isSafe) {
             refusedAt.put(organisation, now);
         }
@@ -60,7 +61,8 @@ final class ExpiryGuard {
                 if (entry.erasure().isEmpty()
                         && entry.holds().isEmpty()
                         && entry.terms().dataClass().organisation().equals(organisation)) {
-                    expiresEarly |= entry.until().isAfter(limit) && !entry.until().isAfter(ledgerTime);
+                    expiresEarly |=
+                            entry.until().isAfter(limit) && !entry.until().isAfter(ledgerTime);
                     for (long number : entry.pendingOrders()) {
                         Instant dueAt = context.registry().orderNumbered(number).dueAt();
                         firstOrder = CustodianClock.earlier(firstOrder, dueAt);

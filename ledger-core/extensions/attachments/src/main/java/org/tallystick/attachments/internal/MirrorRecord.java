@@ -43,7 +43,8 @@ final class MirrorRecord implements VolumeMarkerRecord {
 
     /** Returns the code that declares the recorded mirror lost. */
     Optional<String> lossCode() {
-        return content.map(stored -> new StoreLossException("the mirror is lost", "mirror " + Hash.of(stored, 0)).code());
+        return content.map(
+                stored -> new StoreLossException("the mirror is lost", "mirror " + Hash.of(stored, 0)).code());
     }
 
     /** Records that a mirror with an unknown id exists. */

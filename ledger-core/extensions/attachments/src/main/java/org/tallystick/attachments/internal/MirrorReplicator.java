@@ -54,7 +54,8 @@ final class MirrorReplicator {
         this.deadlines = new ErasureDeadlines(context);
         this.onUnregistered = onUnregistered;
         this.auditInterval = auditInterval;
-        this.nextAudit = context.runtime().nanoTime() + CustodyAuditor.firstDelay(auditInterval).toNanos();
+        this.nextAudit = context.runtime().nanoTime()
+                + CustodyAuditor.firstDelay(auditInterval).toNanos();
         if (mirror.isConfigured()) {
             context.files()
                     .onChange(
@@ -106,8 +107,8 @@ final class MirrorReplicator {
         List<Hash> unequal = new ArrayList<>();
         for (Map.Entry<Hash, Change> change : pending.entrySet()) {
             Hash commitment = change.getKey();
-            boolean isOnlyInMirror = copies.all().contains(commitment)
-                    && !context.files().all().contains(commitment);
+            boolean isOnlyInMirror =
+                    copies.all().contains(commitment) && !context.files().all().contains(commitment);
             if (isOnlyInMirror && (change.getValue() == Change.ERASED || deadlines.isDue(commitment))) {
                 erased.add(commitment);
             } else if (isEqual(commitment, copies)) {
@@ -137,7 +138,10 @@ final class MirrorReplicator {
     }
 
     private boolean hasOrder(Hash commitment) {
-        return context.registry().entry(commitment).flatMap(Registration::erasure).isPresent();
+        return context.registry()
+                .entry(commitment)
+                .flatMap(Registration::erasure)
+                .isPresent();
     }
 
     /** The attachment stays pending, so the next round sees the result, or an erasure in the meantime. */

@@ -72,11 +72,12 @@ final class RetentionEnforcer {
                         + " or extended a retention period, use SetHold now, or stop the node and restore a later"
                         + " backup.");
         Stream<String> afterJump = early.stream()
-                .map(organisation -> "Ledger time is ahead of the time that this node trusts, so it holds back erasures of "
-                        + SafeText.line(organisation)
-                        + ". Check the clock: a sole validator trusts a forward jump, or downtime, only after a day. If"
-                        + " ledger time has jumped ahead, erasures resume as the clock reaches it, or after you restore"
-                        + " a backup from before the jump.");
+                .map(organisation ->
+                        "Ledger time is ahead of the time that this node trusts, so it holds back erasures of "
+                                + SafeText.line(organisation)
+                                + ". Check the clock: a sole validator trusts a forward jump, or downtime, only after a day. If"
+                                + " ledger time has jumped ahead, erasures resume as the clock reaches it, or after you restore"
+                                + " a backup from before the jump.");
         return Stream.concat(afterRollback, afterJump).toList();
     }
 
@@ -104,7 +105,7 @@ final class RetentionEnforcer {
                 .thenCompose(step(expired -> anchorPastDays()))
                 .thenCompose(step(anchored -> {
                     log.removeOld(CustodianClock.earlier(link.head().timestamp(), elapsed));
- clock.save();
+                    clock.save();
                     return IoFutures.done();
                 }));
     }

@@ -301,9 +301,7 @@ public final class SealedFiles {
         long from = (long) index * SealedFile.SEALED_CHUNK;
         try {
             byte[] sealed = store.read(file.name(), from, (int) Math.min(SealedFile.SEALED_CHUNK, file.size() - from));
-            byte[] plain = cipher(file.slot())
-                    .open(index, sealed)
-                    .orElseThrow(() -> new IOException(CORRUPT));
+            byte[] plain = cipher(file.slot()).open(index, sealed).orElseThrow(() -> new IOException(CORRUPT));
             return new Chunk(file.plainSize(), plain);
         } catch (IOException e) {
             if (file.equals(held.get(file.commitment()))) {

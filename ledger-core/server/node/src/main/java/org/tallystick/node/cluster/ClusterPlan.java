@@ -48,7 +48,9 @@ final class ClusterPlan {
         ClusterFile file = isNew ? newFile(ports) : resumedFile(directory, ports);
         Files.createDirectories(directory);
         GitIgnore.directory(
-                directory, List.of(ClusterFile.NAME, TestNetworkWriter.GENESIS_FILE), name -> name.equals(MIRROR) || file.names().contains(name));
+                directory,
+                List.of(ClusterFile.NAME, TestNetworkWriter.GENESIS_FILE),
+                name -> name.equals(MIRROR) || file.names().contains(name));
         file.save(directory); // first, so that an interrupted creation can be resumed
         if (validators == 1) {
             Files.createDirectories(directory.resolve(MIRROR));

@@ -56,7 +56,8 @@ class AttachmentServiceTest {
 
     private AttachmentService open() {
         CustodianOptions options = new CustodianOptions(Set.of(), Duration.ofDays(1), Set.of(), List.of(told::add));
-        CustodianSetup setup = new CustodianSetup(disk, disk, ScriptedLink.SELF, SaltSource.SECURE, options, Optional.empty(), false);
+        CustodianSetup setup =
+                new CustodianSetup(disk, disk, ScriptedLink.SELF, SaltSource.SECURE, options, Optional.empty(), false);
         return AttachmentService.open(setup, link, time.nodeRuntime(), new MockVerifier());
     }
 

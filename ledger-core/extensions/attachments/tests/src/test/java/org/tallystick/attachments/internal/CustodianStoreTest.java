@@ -118,7 +118,8 @@ class CustodianStoreTest {
 
     private CustodianSetup setup(String... declared) {
         CustodianOptions options = new CustodianOptions(Set.of(), Duration.ofDays(1), Set.of(declared), List.of());
-        return new CustodianSetup(volume, vault, MockSigner.numbered(1), SaltSource.SECURE, options, Optional.empty(), false);
+        return new CustodianSetup(
+                volume, vault, MockSigner.numbered(1), SaltSource.SECURE, options, Optional.empty(), false);
     }
 
     private void checkIn() throws IOException {

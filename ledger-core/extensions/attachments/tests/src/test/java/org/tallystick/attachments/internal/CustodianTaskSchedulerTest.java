@@ -12,7 +12,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.LedgerAttachments;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
-import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.spi.attachments.CustodianOptions;
 import org.tallystick.spi.attachments.CustodianSetup;
 import org.tallystick.spi.attachments.SaltSource;
@@ -36,7 +35,10 @@ class CustodianTaskSchedulerTest {
         link.isInvited = false;
         InMemoryAttachments disk = new InMemoryAttachments();
         CustodianOptions options = new CustodianOptions(Set.of(), Duration.ofDays(1), Set.of(), List.of(notified::add));
-        parts = ScriptedCustodian.assemble(link, time, new CustodianSetup(disk, disk, ScriptedLink.SELF, SaltSource.SECURE, options, Optional.empty(), false));
+        parts = ScriptedCustodian.assemble(
+                link,
+                time,
+                new CustodianSetup(disk, disk, ScriptedLink.SELF, SaltSource.SECURE, options, Optional.empty(), false));
         taskScheduler = new CustodianTaskScheduler(
                 parts, options, new AttachmentCopier(parts), new UnreferencedDeposits(parts.files()));
         taskScheduler.start();

@@ -18,7 +18,6 @@ import org.tallystick.contract.attachments.AttachmentsContract.Withdrawal;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.attachments.SaltSource;
-import org.tallystick.testkit.store.InMemoryAttachments;
 
 class ExpiredDepositSweeperTest {
     private static final Instant MUCH_LATER = NOW.plus(Duration.ofDays(1));

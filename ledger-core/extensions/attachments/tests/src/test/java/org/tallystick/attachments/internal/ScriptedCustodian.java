@@ -18,7 +18,10 @@ final class ScriptedCustodian {
     static CustodianContext assemble(ScriptedLink link, SimulatedTime time) throws IOException {
         InMemoryAttachments disk = new InMemoryAttachments();
         CustodianOptions options = new CustodianOptions(Set.of(), Duration.ofDays(1), Set.of(), List.of());
-        return assemble(link, time, new CustodianSetup(disk, disk, ScriptedLink.SELF, SaltSource.SECURE, options, Optional.empty(), false));
+        return assemble(
+                link,
+                time,
+                new CustodianSetup(disk, disk, ScriptedLink.SELF, SaltSource.SECURE, options, Optional.empty(), false));
     }
 
     static CustodianContext assemble(ScriptedLink link, SimulatedTime time, CustodianSetup setup) throws IOException {
@@ -39,7 +42,7 @@ final class ScriptedCustodian {
                 new TransferLimiter(runtime),
                 store,
                 new CustodianClient(new SealedChannel(link::send, node -> 0, runtime, link.chainId()), runtime),
- new AttachmentMirror(setup, store),
- new CustodianClock(link, runtime, store));
+                new AttachmentMirror(setup, store),
+                new CustodianClock(link, runtime, store));
     }
 }
