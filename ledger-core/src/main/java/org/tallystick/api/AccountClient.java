@@ -116,7 +116,7 @@ public interface AccountClient {
     /**
      * Signs a transaction without submitting it, for example for a sponsor. This client reserves its lane until it
      * is final, rejected or expired, wherever it is submitted. Fails with {@link SubmitException} if no lane becomes free in
-     * time.
+     * time, or with {@code SENDER_LIMIT} if such transactions hold 7/8 of the lanes and none is being submitted.
      */
     CompletableFuture<SignedTransaction> signTransaction(ContractId contract, Bytes call);
 }

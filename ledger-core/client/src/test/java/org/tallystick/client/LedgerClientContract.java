@@ -147,6 +147,43 @@ abstract class LedgerClientContract {
     }
 
     @Test
+    void transactionsThatAreSignedAndNotSubmittedLeaveLanesForCalls() {
+        AccountClient signer = client.account(Town.key(77));
+        TokenContract.Issue issue = new TokenContract.Issue("EUR", signer.id(), Amount.of(1));
+        ContractCodec codec = client.codecs().codec(issue.getClass());
+        Supplier<CompletableFuture<SignedTransaction>> sign =
+                () -> signer.signTransaction(codec.id(), codec.encode(issue));
+
+        List<CompletableFuture<SignedTransaction>> signed =
+                Stream.generate(sign).limit(1_024).toList();
+
+        assertThat(signed.get(1_023))
+                .failsWithin(Duration.ofSeconds(30))
+                .withThrowableThat()
+                .havingCause()
+                .isInstanceOf(SubmitException.class)
+                .withMessageContainingAll("SENDER_LIMIT", "signed and not submitted", "submit one");
+        assertThat(signer.call(issue)).succeedsWithin(Duration.ofSeconds(30));
+        client.submitForOutcome(signed.get(100).join()).join().resultOrThrow();
+        assertThat(sign.get()).succeedsWithin(Duration.ofSeconds(30));
+    }
+
+    @Test
+    void equalCallsOfTwoClientsWithOneKeyEachRun() {
+        AccountClient direct = node.account(Town.key(78));
+        List<AccountClient> clients = List.of(direct, client.account(Town.key(78)));
+        TokenContract.Issue issue = new TokenContract.Issue("EUR", direct.id(), Amount.of(1));
+
+        List<CompletableFuture<Hash>> calls = LongStream.range(0, 40)
+                .mapToObj(number -> clients.get((int) number % 2)
+                        .call(issue)
+                        .thenApply(result -> result.receipt().transactionId()))
+                .toList();
+
+        assertThat(calls.stream().map(CompletableFuture::join)).doesNotHaveDuplicates();
+    }
+
+    @Test
     void aReadBarrierCoversTheWritesOfOtherClientsAndWritesNoBlock() {
         node.account(MUNICIPALITY).call(grant(8851)).join();
         BlockRef written = node.head();

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitException;
@@ -26,7 +27,7 @@ import org.tallystick.support.internal.Throwables;
 /**
  * Nonce manager: allocates lanes and sequence numbers for all accounts that one ledger instance signs for. A lane carries one
  * transaction, or one sequence of them, until its outcome is known, the chain has used its sequence number, or it has expired.
- * Calls wait in FIFO order for a free lane.
+ * Calls wait in FIFO order for a free lane. Transactions that are only signed get no more than a {@link SigningShare}.
  *
  * <p>At most one transaction per lane and sequence number becomes final. Reusing a lane too early can therefore delay a call,
  * but never execute one twice. Thread-safe.
@@ -63,6 +64,11 @@ public final class AccountLanes {
         private boolean hasExpired(long now) {
             return deadline.hasPassed() || validUntil < now;
         }
+
+        /** Whether it has its lane, and no submission of it is known to be in progress. */
+        boolean isIdle() {
+            return taken.isDone() && !submitted;
+        }
     }
 
     /**
@@ -70,13 +76,14 @@ public final class AccountLanes {
      * @param waiting the calls that can use any lane
      * @param pinned the calls that wait for one particular lane
      */
-    private record Account(Map<Integer, Slot> lanes, BitSet inUse, Deque<Slot> waiting, Deque<Slot> pinned) {
+    private record Account(
+            Map<Integer, Slot> lanes, BitSet inUse, Deque<Slot> waiting, Deque<Slot> pinned, SigningShare signing) {
         Account() {
-            this(new HashMap<>(), new BitSet(), new ArrayDeque<>(), new ArrayDeque<>());
+            this(new HashMap<>(), new BitSet(), new ArrayDeque<>(), new ArrayDeque<>(), new SigningShare());
         }
 
         boolean hasWaiting() {
-            return !waiting.isEmpty() || !pinned.isEmpty();
+            return !waiting.isEmpty() || !pinned.isEmpty() || !signing.waiting().isEmpty();
         }
 
         void put(int lane, Slot slot) {
@@ -112,6 +119,7 @@ public final class AccountLanes {
             boolean wasHeld = lanes.remove(slot.lane, slot);
             if (wasHeld) {
                 inUse.clear(slot.lane);
+                signing.release(slot);
             }
             return wasHeld;
         }
@@ -193,14 +201,27 @@ public final class AccountLanes {
         return Fee.units(quoted, retryDelays.runtime().random().nextLong(1_024));
     }
 
+    RandomGenerator random() {
+        return retryDelays.runtime().random();
+    }
+
     /** Acquires a lane as soon as one is free; fails with {@link SubmitException} on timeout. */
     CompletableFuture<Slot> acquire(AccountId id, long validUntil) {
         return acquire(id, deadlineAt(validUntil), Optional.empty());
     }
 
+    /** Like {@link #acquire(AccountId, long)}, for a transaction that the application submits. Fails if too many are left unsubmitted. */
+    CompletableFuture<Slot> acquireForSigning(AccountId id, CallDeadline deadline) {
+        return enqueue(new Slot(id, deadline, Optional.empty()), true);
+    }
+
     /** Like {@link #acquire(AccountId, long)}, but waits for the lane and sequence number that a pin requires. */
     CompletableFuture<Slot> acquire(AccountId id, CallDeadline deadline, Optional<LanePin> pin) {
-        Slot slot = new Slot(id, deadline, pin);
+        return enqueue(new Slot(id, deadline, pin), false);
+    }
+
+    private CompletableFuture<Slot> enqueue(Slot slot, boolean isForSigning) {
+        AccountId id = slot.account;
         boolean first;
         synchronized (this) {
             first = accounts.isEmpty();
@@ -208,11 +229,14 @@ public final class AccountLanes {
                 probing = Optional.of(CallDeadline.between(retryDelays.runtime(), 0, MAX_PROBING_MILLIS));
             }
             Account account = accounts.computeIfAbsent(id, none -> new Account());
-            Deque<Slot> waiting = pin.isPresent() ? account.pinned() : account.waiting();
-            if (waiting.size() >= MAX_WAITING) {
+            Deque<Slot> waiting = slot.pin.isPresent() ? account.pinned() : account.waiting();
+            Deque<Slot> toSign = account.signing().waiting();
+            if (waiting.size() + (isForSigning ? toSign.size() : 0) >= MAX_WAITING) {
                 return CompletableFuture.failedFuture(rejected(Rejection.Reason.SENDER_LIMIT, TOO_MANY));
+            } else if (isForSigning && account.signing().isExhausted()) {
+                return CompletableFuture.failedFuture(tooManySigned());
             }
-            waiting.add(slot);
+            (isForSigning ? toSign : waiting).add(slot);
         }
         assign(id);
         if (first) {
@@ -225,6 +249,18 @@ public final class AccountLanes {
         return new SubmitException(new SubmitResult.Rejected(new Rejection(reason, message)));
     }
 
+    private SubmitException tooManySigned() {
+        return rejected(
+                Rejection.Reason.SENDER_LIMIT,
+                SigningShare.capacity(usableLanes())
+                        + " transactions of this account were signed and not submitted, and its"
+                        + " other lanes are kept for calls; submit one of them, or wait until one expires");
+    }
+
+    private int usableLanes() {
+        return Math.min(backend.parameters().maxLanes(), backend.maxLanesInUse());
+    }
+
     /** Assigns free lanes, lowest first, to the calls that have waited longest. Pinned calls go first. */
     private void assign(AccountId id) {
         int maxLanes = backend.parameters().maxLanes();
@@ -232,10 +268,11 @@ public final class AccountLanes {
         synchronized (this) {
             Account account = accounts.get(id);
             int limit = Math.min(maxLanes, backend.maxLanesInUse());
-            if (probing.filter(until -> !until.hasPassed()).isPresent()) {
-                limit = Math.min(limit, PROBING_LANES);
-            }
             if (account != null) {
+                account.signing().admit(limit, account.waiting());
+                if (probing.filter(until -> !until.hasPassed()).isPresent()) { // what is only signed may never get a receipt
+                    limit = Math.min(limit, PROBING_LANES + account.signing().size());
+                }
                 account.pinned().removeIf(slot -> account.tryPut(slot) && started.add(slot));
             }
             while (account != null && !account.waiting().isEmpty()) {
@@ -409,11 +446,14 @@ public final class AccountLanes {
         long now = now();
         List<Slot> ended = new ArrayList<>();
         List<Slot> unheard = new ArrayList<>();
+        List<Slot> refused = new ArrayList<>();
         List<AccountId> busy;
         synchronized (this) {
             for (Account account : accounts.values()) {
                 account.waiting().removeIf(slot -> (closed || slot.hasExpired(now)) && ended.add(slot));
                 account.pinned().removeIf(slot -> (closed || slot.hasExpired(now)) && ended.add(slot));
+                account.signing().removeIf(slot -> closed || slot.hasExpired(now), ended);
+                account.signing().onRound(refused);
                 for (Slot slot : List.copyOf(account.lanes().values())) {
                     if ((closed || slot.hasExpired(now)) && account.remove(slot)) {
                         ended.add(slot);
@@ -431,6 +471,7 @@ public final class AccountLanes {
         }
         unheard.forEach(this::read);
         busy.forEach(this::assign);
+        refused.forEach(slot -> slot.taken.completeExceptionally(tooManySigned()));
         RuntimeException reason = closed ? closeReason() : rejected(Rejection.Reason.EXPIRED, EXPIRED_WAITING);
         for (Slot slot : ended) { // no-op if it already acquired its lane
             slot.taken.completeExceptionally(closed || slot.expiry == null ? reason : slot.expiry);

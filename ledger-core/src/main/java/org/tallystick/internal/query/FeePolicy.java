@@ -2,6 +2,7 @@ package org.tallystick.internal.query;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;
@@ -24,12 +25,20 @@ public record FeePolicy(Fee offer, List<Signer> sponsorKeys) {
     /** Number of signatures that an offer allows for when the sponsor signs externally. */
     private static final int EXTERNAL_SIGNATURES = 3;
 
+    private static final int MARGIN_DIVISOR = 16;
+
     public FeePolicy {
         sponsorKeys = List.copyOf(sponsorKeys);
     }
 
     public static FeePolicy of(Economy economy) {
         return new FeePolicy(Fee.upTo(economy.defaultFeeLimit()), List.of());
+    }
+
+    /** Returns an offer without a random part of its margin, so that equal calls are different transactions. */
+    public static Fee varied(Fee offer, Amount minFee, RandomGenerator random) {
+        long slack = (offer.max().units() - minFee.units()) / MARGIN_DIVISOR;
+        return new Fee(Amount.of(offer.max().units() - random.nextLong(slack + 1)), offer.tip(), offer.sponsor());
     }
 
     FeePolicy withLimit(Amount limit) {
@@ -62,7 +71,7 @@ public record FeePolicy(Fee offer, List<Signer> sponsorKeys) {
                         Rejection.Reason.FEE_TOO_LOW,
                         "the call can cost " + sized.minFee(offer.tip()) + ", above this client's fee limit of "
                                 + offer.max() + "; raise the limit, or wait for a lower price"))));
-        body.resourceLimit(sized.resourceLimit()).fee(fee);
+        body.resourceLimit(sized.resourceLimit()).fee(varied(fee, sized.minFee(fee.tip()), lanes.random()));
         SignedTransaction signed = lanes.sign(body.build(), signers);
         return sponsorKeys.isEmpty() ? signed : TransactionCodec.sponsor(signed, sponsorKeys);
     }

@@ -301,21 +301,27 @@ public record SigningAccountClient(
     public CompletableFuture<SignedTransaction> signTransaction(ContractId contract, Bytes call) {
         // It may be submitted anywhere, so its sender is admitted now. If this node cannot do that, another gatekeeper
         // may.
-        return handOver(() -> sign(contract, call, lanes.deadline(validity), Optional.empty())
+        CallDeadline deadline = lanes.deadline(validity);
+        return handOver(() -> sign(contract, call, () -> lanes.acquireForSigning(id, deadline))
                 .thenCompose(signed ->
                         backend.admission().beforeSending(signed, signers).handle((admitted, failure) -> signed)));
     }
 
     private CompletableFuture<SignedTransaction> sign(
             ContractId contract, Bytes call, CallDeadline deadline, Optional<LanePin> pin) {
-        return fees.isEmpty()
-                ? sign(contract, call, deadline, pin, Optional.empty())
-                : backend.quote(id, contract, call).thenCompose(quote -> sign(contract, call, deadline, pin, quote));
+        return sign(contract, call, () -> lanes.acquire(id, deadline, pin));
     }
 
     private CompletableFuture<SignedTransaction> sign(
-            ContractId contract, Bytes call, CallDeadline deadline, Optional<LanePin> pin, Optional<Fee.Quote> quote) {
-        return lanes.acquire(id, deadline, pin).thenApply(slot -> {
+            ContractId contract, Bytes call, Supplier<CompletableFuture<AccountLanes.Slot>> lane) {
+        return fees.isEmpty()
+                ? sign(contract, call, lane.get(), Optional.empty())
+                : backend.quote(id, contract, call).thenCompose(quote -> sign(contract, call, lane.get(), quote));
+    }
+
+    private CompletableFuture<SignedTransaction> sign(
+            ContractId contract, Bytes call, CompletableFuture<AccountLanes.Slot> lane, Optional<Fee.Quote> quote) {
+        return lane.thenApply(slot -> {
             try {
                 return signAt(slot.lane, slot.sequence, contract, call, slot.validUntil, quote);
             } catch (RuntimeException | Error e) {

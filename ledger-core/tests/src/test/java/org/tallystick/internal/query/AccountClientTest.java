@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Rejection;
+import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.token.TokenContract;
@@ -101,17 +102,50 @@ class AccountClientTest {
         assertFinal(call(), Duration.ofMillis(400));
     }
 
+    private CompletableFuture<SignedTransaction> startSigning() {
+        return ledger.account(alice).signTransaction(TokenContract.ID, issue);
+    }
+
+    private void assertSigningIsRefused(Duration within) {
+        SubmitException refusal = (SubmitException) await(startSigning().handle((signed, failure) -> failure), within)
+                .getCause();
+        assertThat(refusal.result().refusal().orElseThrow().reason()).isEqualTo(Rejection.Reason.SENDER_LIMIT);
+    }
+
     @Test
-    void lanesOfTransactionsThatAreNeverSubmittedComeBackWhenTheyExpire() {
-        IntStream.range(0, LANES).forEach(i -> sign(Duration.ofMinutes(10)));
-        CompletableFuture<SubmitResult> late = call();
-        CompletableFuture<SubmitResult> patient =
-                ledger.account(alice).withValidity(Duration.ofMinutes(20)).callForOutcome(TokenContract.ID, issue);
-        SubmitResult result = await(late, Duration.ofSeconds(62));
-        assertThat(((SubmitResult.Rejected) result).rejection().reason()).isEqualTo(Rejection.Reason.EXPIRED);
-        scheduler.run(Duration.ofMinutes(8).toNanos());
-        assertThat(patient).isNotDone();
-        assertFinal(patient, Duration.ofMinutes(2)); // though no block has come since
+    void transactionsThatAreNeverSubmittedLeaveALaneAndGiveTheirsBackWhenTheyExpire() {
+        IntStream.range(0, LANES - 1).forEach(i -> sign(Duration.ofMinutes(10)));
+
+        assertSigningIsRefused(Duration.ofSeconds(2));
+        assertSigningIsRefused(Duration.ofMillis(1));
+        assertFinal(call(), Duration.ofMillis(400));
+        scheduler.run(Duration.ofMinutes(9).toNanos());
+        assertSigningIsRefused(Duration.ofSeconds(2));
+
+        scheduler.run(Duration.ofMinutes(1).toNanos()); // though no block has come since
+        assertThat(sign(MINUTE).body().lane()).isZero();
+    }
+
+    @Test
+    void anyNumberOfTransactionsCanBeSignedIfEachIsSubmitted() {
+        List<CompletableFuture<SubmitResult>> calls = IntStream.range(0, 100)
+                .mapToObj(i -> startSigning().thenCompose(ledger::submitForOutcome))
+                .toList();
+
+        calls.forEach(each -> assertFinal(each, MINUTE));
+    }
+
+    @Test
+    void aCallThatFindsNoLaneInTimeExpires() {
+        List<CompletableFuture<SubmitResult>> earlier =
+                IntStream.range(0, 1_000).mapToObj(i -> call()).toList();
+
+        SubmitResult late = await(
+                ledger.account(alice).withValidity(Duration.ofMillis(1)).callForOutcome(TokenContract.ID, issue),
+                MINUTE);
+
+        assertThat(((SubmitResult.Rejected) late).rejection().reason()).isEqualTo(Rejection.Reason.EXPIRED);
+        earlier.forEach(each -> assertFinal(each, MINUTE));
     }
 
     @Test
@@ -142,10 +176,9 @@ class AccountClientTest {
 
     @Test
     void burstWaitsForLanesAndWhatIsBeyondTheBoundIsRejected() {
-        IntStream.range(0, LANES).forEach(i -> sign(Duration.ofSeconds(5)));
         List<CompletableFuture<SubmitResult>> calls =
-                IntStream.range(0, 10_001).mapToObj(i -> call()).toList();
-        assertThat(((SubmitResult.Rejected) calls.get(10_000).join())
+                IntStream.range(0, LANES + 10_001).mapToObj(i -> call()).toList();
+        assertThat(((SubmitResult.Rejected) calls.get(LANES + 10_000).join())
                         .rejection()
                         .reason())
                 .isEqualTo(Rejection.Reason.SENDER_LIMIT);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.AccountClient;
@@ -75,6 +76,24 @@ class FeePolicyTest {
                         .join()
                         .units())
                 .isBetween(5_000L, 15_000L);
+    }
+
+    @Test
+    void offersForEqualCallsDifferEvenIfTheirLimitsAreEqual() {
+        AccountClient alice = ledger.account(ALICE);
+
+        List<Transaction> bodies = Stream.generate(
+                        () -> alice.signTransaction(TokenContract.ID, TokenCalls.issue("OWN", RICH, 1))
+                                .join()
+                                .body())
+                .limit(20)
+                .toList();
+
+        // At a base price of 1, an offer without variation is twice the limit, plus a constant.
+        assertThat(bodies.stream()
+                        .map(body -> body.fee().orElseThrow().max().units() - 2 * body.resourceLimit())
+                        .distinct())
+                .hasSizeGreaterThan(1);
     }
 
     @Test
