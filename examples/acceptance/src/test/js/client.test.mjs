@@ -259,3 +259,17 @@ test('a call whose answer is lost happens once', async () => {
   );
   assert.equal(await client.query('token', 'BalanceOf', { asset: receipt.result, account: family.account }), '1');
 });
+
+test('equal calls of two clients with one key are each a transaction, or are rejected', async () => {
+  const clients = [client, await connect(GATEWAY, { key, acceptRecoveries })];
+  const issue = { symbol: 'TWO', to: family.account, amount: 1 };
+  const results = await Promise.allSettled(
+    Array.from({ length: 16 }, (_, index) => clients[index % 2].call('token', 'Issue', issue)),
+  );
+  const ids = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value.id] : []));
+  assert.ok(ids.length >= 8);
+  assert.equal(new Set(ids).size, ids.length);
+  for (const result of results) {
+    assert.ok(result.status === 'fulfilled' || result.reason.outcome === 'rejected');
+  }
+});

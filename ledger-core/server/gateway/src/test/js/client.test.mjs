@@ -140,6 +140,20 @@ test('a call is sent again as it was signed, until it is final', async (context)
   assert.equal(new Set(requests.map(({ body }) => body)).size, 1);
 });
 
+test('equal calls with the same lane, sequence number and expiry are different transactions', async (context) => {
+  const path = `/v1/accounts/${KEY_A.account}/lanes/0`;
+  const usual = FIXED_ANSWERS[path];
+  context.after(() => Object.assign(FIXED_ANSWERS, { [path]: usual }));
+  context.mock.method(Date, 'now', () => TIME);
+  FIXED_ANSWERS[path] = { ...usual, resourceLimit: '1000000000000000', validUntil: new Date(TIME + 1).toISOString() };
+  const { client } = await clientWith(context, Response.json(SUCCESS), Response.json(SUCCESS));
+
+  const first = await client.call('token', 'Issue', ISSUE);
+  const second = await client.call('token', 'Issue', ISSUE);
+
+  assert.notEqual(first.id, second.id);
+});
+
 test('several calls are signed as one transaction, and a revert names its place', async (context) => {
   const receipt = { height: '9', revert: { contract: 'token', name: 'AssetExists' }, revertedPart: 1 };
   const { client, requests } = await clientWith(context, Response.json({ status: 'REVERTED', receipt }));

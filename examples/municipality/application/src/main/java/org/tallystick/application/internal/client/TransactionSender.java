@@ -1,5 +1,6 @@
 package org.tallystick.application.internal.client;
 
+import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Deque;
 import java.util.List;
@@ -31,6 +32,8 @@ import org.tallystick.model.TransactionSignature;
 /** Submits one key's transactions through a gateway, each in a free lane. Thread-safe; blocks. */
 public final class TransactionSender {
     private static final String FEE_TOO_LOW = "FEE_TOO_LOW";
+    private static final long VALIDITY_JITTER_MILLIS = 250; // half of the shortest validity that a ledger can have
+    private static final int LIMIT_DIVISOR = 32;
 
     private record GenesisBytes(Bytes encoded) {}
 
@@ -38,7 +41,7 @@ public final class TransactionSender {
 
     private record CallPrice(Optional<Fee.Quote> quote) {}
 
-    private record NextInLane(long sequence, Instant validUntil, long resourceLimit) {}
+    private record NextInLane(int lane, long sequence, Instant validUntil, long resourceLimit) {}
 
     private record SignedBody(Bytes body, List<TransactionSignature> signatures) {}
 
@@ -56,6 +59,7 @@ public final class TransactionSender {
     private final Signer key;
     private final AccountId account;
     private final Deque<FreeLane> freeLanes = new ConcurrentLinkedDeque<>();
+    private final SecureRandom random = new SecureRandom();
     private final AtomicInteger lanes = new AtomicInteger();
     private volatile Optional<Fee> maxFee = Optional.empty(); // present once the ledger is known to have fees
 
@@ -129,10 +133,15 @@ public final class TransactionSender {
         String path = "/v1/accounts/" + account + "/lanes/" + lane.number();
         NextInLane next = read(NextInLane.class, sender.get(path, lane.height()));
         return Transaction.builder(chainId, account)
-                .laneAndSequence(lane.number(), next.sequence())
-                .validUntil(next.validUntil())
+                .laneAndSequence(next.lane(), next.sequence())
+                .validUntil(next.validUntil().minusMillis(random.nextLong(VALIDITY_JITTER_MILLIS)))
                 .call(codec.id(), codec.encode(call))
-                .resourceLimit(next.resourceLimit());
+                .resourceLimit(varied(next.resourceLimit()));
+    }
+
+    /** Equal calls of two processes must differ, or they are one transaction that is reported to both. */
+    private long varied(long resourceLimit) {
+        return resourceLimit - random.nextLong(Math.max(resourceLimit, 0) / LIMIT_DIVISOR + 1);
     }
 
     /** The fee limit is derived from the genesis, which the chain id commits to, so a gateway cannot raise it. */
@@ -164,7 +173,7 @@ public final class TransactionSender {
         }
         Fee.Quote sized = quote.get().forSigners(1, 0, bare.resourceLimit());
         Fee fee = sized.offer(bound).orElseThrow(() -> new OperationRejectedException(FEE_TOO_LOW));
-        return draft.resourceLimit(sized.resourceLimit()).fee(fee).build();
+        return draft.resourceLimit(varied(sized.resourceLimit())).fee(fee).build();
     }
 
     private SignedBody sign(Transaction body) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.DossierContract;
 import org.tallystick.application.internal.ScriptedGateway;
+import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
@@ -30,7 +31,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 
 class TransactionSenderTest {
-    private static final String NEXT = "{'sequence':'0','validUntil':'2030-01-01T00:00:00Z','resourceLimit':'9'}";
+    private static final String NEXT =
+            "{'lane':0,'sequence':'0','validUntil':'2030-01-01T00:00:00Z','resourceLimit':'1000000'}";
     private static final String SUCCEEDED = "{'status':'SUCCEEDED','receipt':{'height':'7','result':'done'}}";
     private static final String FAULT = "{'reason':'INTERNAL','detail':''}";
     private static final ContractCodec CODEC = new DossierContract().codec();
@@ -57,6 +59,26 @@ class TransactionSenderTest {
         gateway.then(200, NEXT).then(200, SUCCEEDED);
         assertThat(sender.send(CODEC, CALL)).contains("done");
         return gateway.received.get(0).path().replaceFirst(".*/lanes/", "");
+    }
+
+    @Test
+    void equalCallsWithEqualAnswersOfTheGatewayAreDifferentTransactions() {
+        nextLane();
+        ScriptedGateway.Received first = gateway.received.get(1);
+        nextLane();
+
+        assertThat(gateway.received.get(1).body()).isNotEqualTo(first.body());
+    }
+
+    @Test
+    void aLaneBeyondThoseOfTheLedgerIsReplacedAsTheGatewaySays() {
+        gateway.then(200, NEXT).then(500, FAULT);
+        assertThatThrownBy(() -> sender.send(CODEC, CALL)).isInstanceOf(LedgerException.class);
+
+        assertThat(nextLane()).isEqualTo("1");
+
+        String senderAndLane = AccountCodec.idOf(ScriptedGateway.KEY.publicKey()) + "0000";
+        assertThat(gateway.received.get(1).body()).contains(senderAndLane);
     }
 
     @Test

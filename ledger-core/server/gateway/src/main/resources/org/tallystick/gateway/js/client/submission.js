@@ -49,6 +49,11 @@ const MAX_VALIDITY_MILLIS = 600_000;
  */
 const VALIDITY_JITTER = 0.25;
 
+const LIMIT_DIVISOR = 64;
+
+/** Less than the margin of a quote. */
+const SMALL_LIMIT_SLACK = 512;
+
 /**
  * Chooses the expiry time of a new transaction.
  * @param {string} suggested the latest time that the gateway would accept
@@ -98,6 +103,17 @@ export class LedgerTime {
     }
     return this.#proven > time;
   }
+}
+
+/**
+ * Lowers a resource limit by a random amount. Equal calls of two clients with one key must differ, or they are one
+ * transaction that is reported to both.
+ * @param {number | bigint | string} resourceLimit
+ */
+function varied(resourceLimit) {
+  const limit = BigInt(resourceLimit);
+  const slack = Math.max(Number(limit) / LIMIT_DIVISOR, Math.min(SMALL_LIMIT_SLACK, Number(limit) / 2));
+  return limit - BigInt(Math.floor(Math.random() * slack));
 }
 
 /** An account's lane pool. Each lane has its own sequence numbers, so concurrent calls use separate lanes. */
@@ -155,8 +171,9 @@ export async function signAndSubmit(connection, caller, time, { lane, contract, 
     next = await nextOfLane(); // the user may have taken minutes
   }
   const fields = { chainId, lane: next.lane, sequence: next.sequence, idempotencyKey, ...draft, ...offer };
+  const resourceLimit = varied(fields.resourceLimit);
   const signAndSend = async (/** @type {number} */ validUntil) => {
-    const transaction = await signTransaction({ ...fields, validUntil }, keys);
+    const transaction = await signTransaction({ ...fields, resourceLimit, validUntil }, keys);
     if (offer?.fee && payment.sponsor) {
       transaction.sponsorSignatures = await payment.sponsor.sign({ ...transaction });
     }
