@@ -146,6 +146,8 @@ module org.tallystick.core {
             org.tallystick.cli,
             org.tallystick.client,
             org.tallystick.gateway;
+    exports org.tallystick.internal.quota to
+            org.tallystick.gateway;
     exports org.tallystick.internal.remote to
             org.tallystick.client,
             org.tallystick.gateway;

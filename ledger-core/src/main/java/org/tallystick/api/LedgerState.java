@@ -157,6 +157,12 @@ public interface LedgerState extends ContractCodecs, QueryClient {
      */
     CompletableFuture<Long> nextSequence(AccountId account, int lane);
 
+    /** As {@link #nextSequence}, but {@linkplain #queryBlocking(ContractId, Bytes) on the calling thread}. */
+    @Experimental
+    default long nextSequenceBlocking(AccountId account, int lane) {
+        return nextSequence(account, lane).join();
+    }
+
     /**
      * Estimates a call's fee with a dry run against the latest final state. {@link AccountClient} does this automatically.
      *

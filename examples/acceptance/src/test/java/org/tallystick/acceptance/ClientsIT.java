@@ -159,10 +159,34 @@ class ClientsIT {
             assertThat(run(printed.join(), "bash", "-ec", String.join("", code("start/http.md", "sh"))))
                     .contains("SUCCEEDED", "\"value\":\"100\"", "\"validators\"")
                     .doesNotContain("\"reason\"");
+            appendConcurrently(printed.join());
 
             devnet.process().destroy(); // so that it stops its node
             devnet.process().onExit().join();
         }
+    }
+
+    /** Uses the guide's key and functions, and no lane. */
+    private void appendConcurrently(URI address) throws Exception {
+        String script = code("start/http.md", "sh").get(0).replaceFirst("openssl genpkey.*", "") + """
+                n=0
+                for text in same same $(seq 200); do
+                  call='{"log":"curl","content":{"text":"'$text'"}}'
+                  post contracts/log/calls/Append '{"sender":"'$me'","call":'$call'}' > draft-$n &
+                  n=$((n + 1))
+                done; wait
+                jq -r '.body + " " + .message' draft-* | while read body message; do echo $body $(echo $message | sign); done > signed
+                while read body signature; do
+                  n=$((n + 1))
+                  post transactions '{"body":"'$body'","signatures":["ed25519:'$key:$signature'"]}' > final-$n &
+                done < signed; wait
+                jq -r '.reason // .status' final-* | sort | uniq -c
+                echo "entries $(./tallystick log size curl)"
+                for i in 1 2; do ./tallystick log append cli same & done; wait
+                echo "commands $(./tallystick log size cli)"
+                """;
+
+        assertThat(run(address, "bash", "-ec", script)).contains("202 SUCCEEDED", "entries 202", "commands 2");
     }
 
     private void followTheJavaScriptGuide(URI address) throws Exception {

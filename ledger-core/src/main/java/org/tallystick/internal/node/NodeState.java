@@ -216,6 +216,11 @@ final class NodeState implements LedgerState {
     }
 
     @Override
+    public long nextSequenceBlocking(AccountId account, int lane) {
+        return readInline(queries -> queries.readInline(() -> queries.sequenceOf(account, lane)));
+    }
+
+    @Override
     public CompletableFuture<Optional<Fee.Quote>> quoteAs(
             AccountId reader, AccountId sender, ContractId contract, Bytes call) {
         return supervisor.read(node -> node.queries()

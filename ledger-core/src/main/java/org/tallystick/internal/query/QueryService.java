@@ -341,10 +341,13 @@ public final class QueryService {
     }
 
     public CompletableFuture<Long> nextSequence(AccountId account, int lane) {
-        return read(() -> {
-            try (ChainView view = chain.view()) {
-                return AccountValidator.nextSequence(view::state, account, lane);
-            }
-        });
+        return read(() -> sequenceOf(account, lane));
+    }
+
+    /** Returns a lane's next sequence number. Reads on the calling thread. */
+    public long sequenceOf(AccountId account, int lane) {
+        try (ChainView view = chain.view()) {
+            return AccountValidator.nextSequence(view::state, account, lane);
+        }
     }
 }

@@ -100,8 +100,9 @@ final class GatewayServer implements HiddenLedgerFilter.HiddenLedger {
 
     private List<Route> builtInRoutes() {
         List<Route> routes = new ArrayList<>();
-        routes.addAll(new SubmitRoute(ledger, budgets, authorizer).routes());
-        routes.addAll(new DraftRoutes(ledger, authorizer).routes());
+        DraftRoutes drafts = new DraftRoutes(ledger, authorizer, runtime, caches);
+        routes.addAll(new SubmitRoute(ledger, budgets, authorizer, drafts).routes());
+        routes.addAll(drafts.routes());
         routes.addAll(nodeRoutes.routes(authorizer));
         routes.addAll(new ChainRoutes(ledger, authorizer).routes());
         routes.addAll(new PositionRoutes(ledger).routes());

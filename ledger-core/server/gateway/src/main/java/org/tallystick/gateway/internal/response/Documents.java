@@ -181,7 +181,7 @@ public final class Documents {
     /** The fee that a transaction paid. */
     public record FeeDocument(AccountId payer, long amount) {}
 
-    /** A call that a client wants the gateway to encode. */
+    /** A call that a client wants the gateway to encode. Without a {@code lane}, the gateway chooses a free one. */
     public record Draft(
             AccountId sender,
             Optional<Integer> lane,

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +27,7 @@ import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
 import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
+import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.query.CallDefaults;
 import org.tallystick.internal.schema.JsonValueReader;
@@ -37,6 +39,7 @@ import org.tallystick.model.Parameters;
 import org.tallystick.model.Transaction;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.decoder.SchemaDecoder;
+import org.tallystick.spi.runtime.NodeRuntime;
 
 /** Routes that help a client build a transaction. The gateway has no keys and never signs. */
 public final class DraftRoutes {
@@ -47,12 +50,20 @@ public final class DraftRoutes {
     private final ActiveSchemas schemas;
     private final FeeQuotes quotes;
     private final ReaderAuthorizer authorizer;
+    private final DraftLanes lanes;
+    private final DraftVariation variation;
 
-    public DraftRoutes(Ledger ledger, ReaderAuthorizer authorizer) {
+    public DraftRoutes(Ledger ledger, ReaderAuthorizer authorizer, NodeRuntime runtime, CacheShares caches) {
+        this.lanes = new DraftLanes(new LedgerLaneReader(ledger), runtime::nanoTime, caches);
+        this.variation = new DraftVariation(runtime.random());
         this.authorizer = authorizer;
         this.ledger = ledger;
         this.schemas = new ActiveSchemas(ledger);
         this.quotes = new FeeQuotes(ledger, authorizer);
+    }
+
+    DraftLanes lanes() {
+        return lanes;
     }
 
     public List<Route> routes() {
@@ -60,13 +71,14 @@ public final class DraftRoutes {
                 Route.get("/v1/accounts/{account}/lanes/{lane}")
                         .id("getLane")
                         .summary(
-                                "The parameters for the next transaction in a lane; the lane is taken modulo the ledger's number of lanes")
+                                "For a client that encodes its own transactions: the values for the next one in a lane, modulo the number of lanes")
                         .access(RouteAccess.CLIENT)
                         .on(RouteWorker.INLINE)
                         .respondAsync(ResponseFormat.json(LaneState.class), this::lane),
                 Route.post("/v1/contracts/{contract}/calls/{name}")
                         .id("prepare")
-                        .summary("Encodes a call for a client that trusts this gateway; sign the message, then submit")
+                        .summary(
+                                "Encodes a call as a new transaction, for a client that trusts this gateway; sign the message, then submit")
                         .describedForEach(ContractMember.CALL)
                         .access(RouteAccess.CLIENT)
                         .on(quotes.workerOfDrafts())
@@ -93,11 +105,20 @@ public final class DraftRoutes {
     private CompletableFuture<LaneState> laneState(AccountId account, int requestedLane) {
         Parameters limits = ledger.config().parameters();
         int lane = requestedLane % limits.maxLanes();
-        long validMillis = Math.min(VALIDITY.toMillis(), limits.maxTransactionLifetimeMs() / 2);
-        Instant validUntil = ledger.now().plusMillis(validMillis);
+        Instant validUntil = validUntil();
+        long resourceLimit = variation.resourceLimit(limits.maxResourceLimit());
         return ledger.state()
                 .nextSequence(account, lane)
-                .thenApply(sequence -> new LaneState(lane, sequence, validUntil, limits.maxResourceLimit()));
+                .thenApply(sequence -> new LaneState(lane, sequence, validUntil, resourceLimit));
+    }
+
+    private Duration validity() {
+        long lifetime = ledger.config().parameters().maxTransactionLifetimeMs();
+        return Duration.ofMillis(Math.min(VALIDITY.toMillis(), lifetime / 2));
+    }
+
+    private Instant validUntil() {
+        return ledger.now().plus(validity());
     }
 
     /** The body of the request is a {@link Draft}. */
@@ -137,18 +158,24 @@ public final class DraftRoutes {
         authorizer.relayRefusal(request, sender).ifPresent(refusal -> {
             throw HttpProblem.rejected(refusal);
         });
-        LaneState lane = laneState(sender, laneOf(draft)).join();
+        OptionalInt lane = laneOf(draft);
+        // A draft that names its lane may replace a pending transaction, and must then not expire earlier.
+        Instant validUntil = lane.isPresent() ? validUntil() : variation.validUntil(validUntil(), validity());
         Transaction.Builder builder = Transaction.builder(ledger.chainId(), sender)
-                .laneAndSequence(lane.lane(), lane.sequence())
-                .validUntil(lane.validUntil())
+                .laneAndSequence(0, 0) // until the draft is known to be valid
+                .validUntil(validUntil)
                 .call(contract, call)
-                .resourceLimit(lane.resourceLimit());
+                .resourceLimit(
+                        variation.resourceLimit(ledger.config().parameters().maxResourceLimit()));
         JsonNode key = draft.get("idempotencyKey");
         if (key != null) {
             builder.idempotencyKey(key.create(() -> Transaction.requireIdempotencyKey(key.text())));
         }
-        Transaction body = quotes.offer(request, builder, draft.get("fee"));
-        requireKeyIfIntended(request, body);
+        quotes.offer(request, builder, draft.get("fee"), variation);
+        requireKeyIfIntended(request, builder.build());
+        boolean isBySender = request.reader().equals(Optional.of(sender));
+        Transaction body = lanes.assign(
+                new DraftLanes.LaneRequest(sender, request.payer(), isBySender, lane, validity()), builder);
         Hash id = TransactionCodec.id(body);
         Bytes message = Bytes.wrap(TransactionCodec.signingMessage(ledger.chainId(), id));
         Optional<Bytes> ofSponsor =
@@ -192,8 +219,8 @@ public final class DraftRoutes {
         return members;
     }
 
-    private static int laneOf(Map<String, JsonNode> draft) throws MalformedException {
+    private static OptionalInt laneOf(Map<String, JsonNode> draft) throws MalformedException {
         JsonNode lane = draft.get("lane");
-        return lane == null ? 0 : lane.natural();
+        return lane == null ? OptionalInt.empty() : OptionalInt.of(lane.natural());
     }
 }

@@ -70,17 +70,17 @@ final class FeeQuotes {
     }
 
     /**
-     * Completes a transaction with its fee and resource limit, if it needs a fee.
+     * Sets the fee and resource limit of a draft, if it needs a fee.
      *
      * @param choice a {@link FeeChoice}, or null
      * @throws HttpProblem when it can cost more than the limit
      */
-    Transaction offer(AuthorizedRequest request, Transaction.Builder builder, JsonNode choice)
+    void offer(AuthorizedRequest request, Transaction.Builder builder, JsonNode choice, DraftVariation variation)
             throws MalformedException {
         Transaction body = builder.build();
         Optional<Fee.Quote> quote = quote(request, body.sender(), body.contract(), body.call());
         if (quote.isEmpty()) {
-            return body;
+            return;
         }
         Fee bound = boundOf(choice);
         int ofSender = ledger.state()
@@ -97,7 +97,8 @@ final class FeeQuotes {
                         Rejection.Reason.FEE_TOO_LOW,
                         "the call can cost " + sized.minFee(bound.tip()) + ", above the limit of " + bound.max()
                                 + "; raise fee.limit, or wait for a lower price")));
-        return builder.resourceLimit(sized.resourceLimit()).fee(fee).build();
+        builder.resourceLimit(variation.resourceLimit(sized.resourceLimit()))
+                .fee(variation.fee(fee, sized.minFee(fee.tip())));
     }
 
     private Fee boundOf(JsonNode choice) throws MalformedException {

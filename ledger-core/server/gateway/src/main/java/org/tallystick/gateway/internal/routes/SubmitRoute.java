@@ -35,6 +35,7 @@ import org.tallystick.internal.mempool.Refusals;
 import org.tallystick.internal.remote.SharedRequestCodec;
 import org.tallystick.internal.remote.WireCodec;
 import org.tallystick.internal.schema.JsonValueReader;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -61,6 +62,7 @@ public final class SubmitRoute {
     private final ReaderAuthorizer authorizer;
     private final DocumentMapper documents;
     private final ReceiptProofs proofs;
+    private final DraftLanes draftLanes;
     /**
      * Waiting requests, by the hash of the signed transaction. An entry is removed when its request ends, regardless of the
      * transaction's outcome, so there is at most one per connection slot.
@@ -76,7 +78,8 @@ public final class SubmitRoute {
     /** @param headHeight the head height when the request arrived; a receipt at or below it indicates a replay */
     private record Waiter(RequestProgress progress, Transaction body, int size, long headHeight) {}
 
-    public SubmitRoute(Ledger ledger, WorkBudgets budgets, ReaderAuthorizer authorizer) {
+    public SubmitRoute(Ledger ledger, WorkBudgets budgets, ReaderAuthorizer authorizer, DraftRoutes drafts) {
+        this.draftLanes = drafts.lanes();
         this.ledger = ledger;
         this.budgets = budgets;
         this.authorizer = authorizer;
@@ -247,9 +250,23 @@ public final class SubmitRoute {
             firstWaitersById.remove(id, waiter);
         });
         progress.setTransaction(id);
-        // The node retains this callback until the transaction completes, so it captures only hashes.
+        AccountId sender = waiter.body().sender();
+        int lane = waiter.body().lane();
+        // The node retains this callback until the transaction completes, so it does not capture the body.
         return ledger.relayForOutcome(signed.transaction(), request.payer().nameAtNode())
-                .thenCompose(result -> respond(id, leaf, result, isEncoded, trustedEpoch));
+                .thenCompose(result -> {
+                    if (freesLane(result)) {
+                        draftLanes.settle(sender, lane, id);
+                    }
+                    return respond(id, leaf, result, isEncoded, trustedEpoch);
+                });
+    }
+
+    /** After a transient refusal, the client sends the same transaction again. */
+    private static boolean freesLane(SubmitResult result) {
+        return result instanceof SubmitResult.Final
+                || result instanceof SubmitResult.Dropped
+                || result.refusal().filter(refusal -> !refusal.isTransient()).isPresent();
     }
 
     private CompletableFuture<GatewayResponse> respond(

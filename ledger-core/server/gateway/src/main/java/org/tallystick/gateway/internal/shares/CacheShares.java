@@ -26,6 +26,8 @@ public final class CacheShares {
         MESSAGES((int) CacheSizes.scaled(16 << 20)),
         /** Verified access tokens. */
         SESSIONS(2_000),
+        /** Drafts that hold a lane. */
+        DRAFTS(10_000),
         /** Rate-limiter entries of clients and groups. */
         USAGES(20_000),
         /** Bytes of deposits and application calls, which stay in memory after their clients disconnect. */
