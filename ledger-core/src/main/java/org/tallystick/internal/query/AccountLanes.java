@@ -270,7 +270,8 @@ public final class AccountLanes {
             int limit = Math.min(maxLanes, backend.maxLanesInUse());
             if (account != null) {
                 account.signing().admit(limit, account.waiting());
-                if (probing.filter(until -> !until.hasPassed()).isPresent()) { // what is only signed may never get a receipt
+                if (probing.filter(until -> !until.hasPassed())
+                        .isPresent()) { // what is only signed may never get a receipt
                     limit = Math.min(limit, PROBING_LANES + account.signing().size());
                 }
                 account.pinned().removeIf(slot -> account.tryPut(slot) && started.add(slot));
