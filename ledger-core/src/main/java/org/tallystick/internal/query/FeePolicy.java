@@ -37,7 +37,7 @@ public record FeePolicy(Fee offer, List<Signer> sponsorKeys) {
 
     /** Returns an offer without a random part of its margin, so that equal calls are different transactions. */
     public static Fee varied(Fee offer, Amount minFee, RandomGenerator random) {
-        long slack = (offer.max().units() - minFee.units()) / MARGIN_DIVISOR;
+        long slack = Math.max(0, offer.max().units() - minFee.units()) / MARGIN_DIVISOR;
         return new Fee(Amount.of(offer.max().units() - random.nextLong(slack + 1)), offer.tip(), offer.sponsor());
     }
 
