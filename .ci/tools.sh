@@ -168,7 +168,7 @@ belenios_program() {
 acceptance_tools() {
     tools softhsm2-util:softhsm2 pkcs11-tool:opensc \
         chromium-headless-shell:chromium-headless-shell \
-        esbuild:esbuild curl:curl jq:jq openssl:openssl xxd:xxd initdb:postgresql \
+        esbuild:esbuild curl:curl jq:jq openssl:openssl xxd:xxd initdb:postgresql mariadbd:mariadb-server-core \
         pgbouncer:pgbouncer nginx:nginx-light node:nodejs promtool:prometheus systemd-analyze:systemd \
         zbarimg:zbar-tools pdftoppm:poppler-utils ip:iproute2 nft:nftables zip:zip unzip:unzip \
         /usr/lib/python3/dist-packages/aiosmtpd:python3-aiosmtpd \

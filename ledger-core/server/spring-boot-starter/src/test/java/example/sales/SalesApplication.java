@@ -34,7 +34,7 @@ public final class SalesApplication {
     public static ConfigurableApplicationContext start(String... arguments) {
         ConfigurableApplicationContext context = builder().run(arguments);
         context.getBean(JdbcTemplate.class)
-                .execute("create table if not exists sale (id bigint primary key, cents bigint, problem text)");
+                .execute("create table if not exists sale (id bigint primary key, cents bigint, problem varchar(64))");
         return context;
     }
 

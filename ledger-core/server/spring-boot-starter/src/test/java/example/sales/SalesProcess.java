@@ -14,11 +14,16 @@ public final class SalesProcess {
 
     /** @param nodeDirectory has the key of the account that signs */
     public static List<String> arguments(PGSimpleDataSource database, Ledger node, Path nodeDirectory) {
+        String url = "jdbc:postgresql://127.0.0.1:" + database.getPortNumbers()[0] + "/" + database.getDatabaseName()
+                + "?sslmode=disable";
+        return arguments(url, database.getUser(), database.getPassword(), node, nodeDirectory);
+    }
+
+    public static List<String> arguments(String url, String user, String password, Ledger node, Path nodeDirectory) {
         return List.of(
-                "--spring.datasource.url=jdbc:postgresql://127.0.0.1:" + database.getPortNumbers()[0] + "/"
-                        + database.getDatabaseName() + "?sslmode=disable",
-                "--spring.datasource.username=" + database.getUser(),
-                "--spring.datasource.password=" + database.getPassword(),
+                "--spring.datasource.url=" + url,
+                "--spring.datasource.username=" + user,
+                "--spring.datasource.password=" + password,
                 "--tallystick.client.gateways="
                         + node.service(HttpGateway.class).orElseThrow().uri(),
                 "--tallystick.client.chain-id=" + node.chainId(),
@@ -26,8 +31,7 @@ public final class SalesProcess {
     }
 
     /** The caller must end the process. */
-    public static Process start(PGSimpleDataSource database, Ledger node, Path nodeDirectory, int sales, Path log)
-            throws IOException {
+    public static Process start(List<String> arguments, int sales, Path log) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
@@ -36,7 +40,7 @@ public final class SalesProcess {
                 System.getProperty("java.class.path"),
                 SalesApplication.class.getName(),
                 "--sales=" + sales));
-        command.addAll(arguments(database, node, nodeDirectory));
+        command.addAll(arguments);
         return new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))

@@ -11,13 +11,14 @@ import org.tallystick.support.Experimental;
 @Experimental
 public interface LedgerOutbox {
     /**
-     * Stores a call in the current database transaction, without contacting the ledger. After the commit, the application's
+     * Stores a call in the current database transaction, without contacting the ledger. Once the commit is durable, the application's
      * account sends it until it is final, also after a restart. Calls are not ordered. Below protocol 3, where idempotency keys
      * expire, a call that is still pending after half of their lifetime is reported instead of sent.
      *
      * @param idempotencyKey unique among the account's writes, such as {@code "sale-4711"}; stored on-chain
      * @throws IllegalStateException if no transaction is active
-     * @throws IllegalArgumentException if the key is not 1 to 128 printable ASCII characters, or no contract declares the call
+     * @throws IllegalArgumentException if the key is not 1 to 128 printable ASCII characters, no contract declares the call,
+     *     or it is larger than its contract allows
      */
     void call(String idempotencyKey, Call<?> call);
 

@@ -1,6 +1,7 @@
 package org.tallystick.spring;
 
 import java.util.Optional;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -13,6 +14,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.modulith.events.core.EventPublicationRepository;
 import org.springframework.transaction.event.TransactionalApplicationListenerAdapter;
 import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.LedgerClient;
@@ -34,11 +36,16 @@ final class LedgerOutboxAutoConfiguration {
             EventPublicationRepository repository,
             ObjectProvider<TransactionOperations> transactions,
             ApplicationEventPublisher publisher,
-            Optional<CallObservations> observations) {
+            Optional<CallObservations> observations,
+            BeanFactory beans) {
+        OutboxTable table = new OutboxTable(repository);
+        boolean hasJdbc = ClassUtils.isPresent(
+                "org.springframework.jdbc.core.JdbcTemplate", getClass().getClassLoader());
         return new ModulithOutbox(
                 ledger,
                 SingletonSupplier.of(account::getObject),
-                repository,
+                table,
+                hasJdbc ? JdbcCommitBarrier.of(beans, table::touch) : () -> CommitBarrier.REACHED,
                 transactions.getIfUnique(TransactionOperations::withoutTransaction),
                 publisher,
                 () -> observations.map(CallObservations::inCurrentScope).orElse(Runnable::run));
@@ -49,7 +56,7 @@ final class LedgerOutboxAutoConfiguration {
             extends TransactionalApplicationListenerAdapter<PayloadApplicationEvent<OutboxEntry>> {
         IgnoredResubmissions() {
             super(event -> {});
-            setListenerId(ModulithOutbox.LISTENER_ID);
+            setListenerId(OutboxTable.LISTENER_ID);
         }
     }
 }

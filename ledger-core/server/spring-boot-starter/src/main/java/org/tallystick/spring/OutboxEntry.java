@@ -44,6 +44,10 @@ record OutboxEntry(String key, String sender, String contract, String call, long
         return ledger.chainId().toHex() + "/" + account;
     }
 
+    OutboxEntry withCall(String other) {
+        return new OutboxEntry(key, sender, contract, other, keyLifetimeMs);
+    }
+
     Bytes encodedCall() {
         return Bytes.wrap(Base64.getDecoder().decode(call));
     }

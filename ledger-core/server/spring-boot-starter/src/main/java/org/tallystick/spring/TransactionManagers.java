@@ -67,8 +67,13 @@ final class TransactionManagers {
     private static Optional<PlatformTransactionManager> global(
             DataSource database, List<PlatformTransactionManager> all) {
         return all.stream()
-                .filter(manager -> HostBeans.isA(targetOf(manager), JTA) && joins(database, manager))
+                .filter(manager -> isGlobal(manager) && joins(database, manager))
                 .findFirst();
+    }
+
+    /** Whether a manager is for JTA transactions. */
+    static boolean isGlobal(PlatformTransactionManager manager) {
+        return HostBeans.isA(targetOf(manager), JTA);
     }
 
     /** A JDK proxy, such as one created for an aspect, hides the manager's class and data source. */

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
@@ -32,9 +31,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.ds.PGSimpleDataSource;
-import org.springframework.boot.Banner;
-import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.modulith.events.IncompleteEventPublications;
@@ -42,15 +38,12 @@ import org.springframework.modulith.events.core.EventPublicationRepository;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallBatch;
-import org.tallystick.api.ChainCursor;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerClient;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
-import org.tallystick.contract.governance.GovernanceContract;
-import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.QuotaRecords.Quota;
 import org.tallystick.contract.members.QuotaRecords.SetAccountQuota;
@@ -66,7 +59,6 @@ import org.tallystick.model.Hash;
 @EnabledIf(value = "org.tallystick.spring.SpringOnPostgresIT#isInstalled", disabledReason = "needs PostgreSQL")
 class OutboxOnPostgresIT {
     private static final AtomicInteger DATABASES = new AtomicInteger();
-    private static final long LAST_SALE = -1;
     private static Postgres postgres;
 
     @TempDir
@@ -76,9 +68,6 @@ class OutboxOnPostgresIT {
     private JdbcTemplate sql;
     private ConfigurableApplicationContext node;
     private ConfigurableApplicationContext service;
-
-    @ImportAutoConfiguration(LedgerAutoConfiguration.class)
-    static final class Node {}
 
     @BeforeAll
     static void startPostgres() throws Exception {
@@ -108,13 +97,7 @@ class OutboxOnPostgresIT {
     }
 
     private void startNode(int gatewayPort) {
-        node = new SpringApplicationBuilder(Node.class, Till.class)
-                .bannerMode(Banner.Mode.OFF)
-                .run(
-                        "--tallystick.development=true",
-                        "--tallystick.directory=" + directory,
-                        "--tallystick.listen=127.0.0.1:0",
-                        "--tallystick.gateway.listen=127.0.0.1:" + gatewayPort);
+        node = SalesNodes.start(directory, gatewayPort);
     }
 
     private Ledger ledger() {
@@ -149,35 +132,19 @@ class OutboxOnPostgresIT {
                 .sum();
     }
 
-    /** Returns the sales of all events so far; a sale of its own marks their end. */
     private List<Long> soldOnLedger() {
-        long height = node.getBean(AccountClient.class)
-                .call(new Till.Sell(LAST_SALE, 1))
-                .join()
-                .receipt()
-                .height();
-        List<Long> sales = new CopyOnWriteArrayList<>();
-        List<Long> ends = new CopyOnWriteArrayList<>();
-        var subscription = ledger().subscribe(Till.Sold.class, ChainCursor.START, sold -> {
-            if (sold.event().sale() == LAST_SALE) {
-                ends.add(sold.at().height());
-            } else {
-                sales.add(sold.event().sale());
-            }
-        });
-        try (subscription) {
-            awaitThat(() -> ends.contains(height));
-        }
-        return sales;
+        return SalesNodes.sold(node);
     }
 
     @Test
     void committedSalesReachTheLedgerOnceAlthoughTheServiceIsKilled(@TempDir Path logs) throws Exception {
-        Process process = SalesProcess.start(database, ledger(), directory, 300, logs.resolve("log"));
+        Process process =
+                SalesProcess.start(SalesProcess.arguments(database, ledger(), directory), 300, logs.resolve("log"));
         try {
             awaitThat(() -> count("event_publication where completion_date is not null") > 0);
             process.destroyForcibly().waitFor();
-            process = SalesProcess.start(database, ledger(), directory, 300, logs.resolve("log"));
+            process =
+                    SalesProcess.start(SalesProcess.arguments(database, ledger(), directory), 300, logs.resolve("log"));
             awaitThat(() -> count("sale") == 270);
             awaitIncompleteRows(0);
         } finally {
@@ -250,7 +217,8 @@ class OutboxOnPostgresIT {
         ModulithOutbox outbox = new ModulithOutbox(
                 service.getBean(LedgerClient.class),
                 () -> account,
-                service.getBean(EventPublicationRepository.class),
+                new OutboxTable(service.getBean(EventPublicationRepository.class)),
+                () -> CommitBarrier.REACHED,
                 service.getBean(TransactionTemplate.class),
                 service,
                 () -> Runnable::run);
@@ -315,10 +283,7 @@ class OutboxOnPostgresIT {
     }
 
     private void decide(Call<?> call) {
-        Proposal proposal = ledger().governance().proposal(call);
-        node.getBean(AccountClient.class)
-                .call(new GovernanceContract.Propose(proposal))
-                .join();
+        SalesNodes.decide(node, call);
     }
 
     @Test
