@@ -8,7 +8,11 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -25,7 +29,8 @@ import org.tallystick.client.RemoteLedger;
  * Hands the records of a subscription to the worker. Each record has its own offset, so the worker may commit after any of them.
  *
  * <p>An outage of the gateways is retried. Any other failure fails the task, after the records before it have been handed over.
- * The worker calls {@link #start}, {@link #poll} and {@link #stop} on one thread.
+ * The worker calls {@link #start}, {@link #poll} and {@link #stop} on one thread, and cannot stop a task during a poll. So
+ * another thread connects and subscribes, which blocks during an outage.
  */
 public final class LedgerSourceTask extends SourceTask {
     static final String LOST_HISTORY = "the ledger was restored or recovered, so the topic may have records that the"
@@ -41,7 +46,8 @@ public final class LedgerSourceTask extends SourceTask {
     private RemoteLedger.Builder client;
     private Feed feed;
     private Optional<Map<String, ?>> offset = Optional.empty();
-    private Optional<RemoteLedger> ledger = Optional.empty();
+    private volatile Optional<RemoteLedger> ledger = Optional.empty();
+    private Optional<Future<Running>> subscribing = Optional.empty();
     private Optional<Running> running = Optional.empty();
 
     private record Running(Subscription subscription, CompletableFuture<Void> ended) {}
@@ -63,20 +69,16 @@ public final class LedgerSourceTask extends SourceTask {
     public List<SourceRecord> poll() throws InterruptedException {
         try {
             return nextRecords();
-        } catch (CompletionException e) {
+        } catch (CompletionException | ExecutionException e) {
             throw explain(e.getCause());
         } catch (RuntimeException e) {
             throw explain(e);
         }
     }
 
-    private List<SourceRecord> nextRecords() throws InterruptedException {
-        if (ledger.isEmpty()) {
-            ledger = Optional.of(client.connect());
-        }
-        if (running.isEmpty()) {
-            Subscription started = feed.subscribe(ledger.get(), offset, this::enqueue);
-            running = Optional.of(new Running(started, started.ended()));
+    private List<SourceRecord> nextRecords() throws InterruptedException, ExecutionException {
+        if (isStopped || (running.isEmpty() && !awaitSubscription())) {
+            return List.of();
         }
         // Both are read before the queue, so they count only if every record before them has been handed over.
         CompletableFuture<Void> ended = running.get().ended();
@@ -96,6 +98,46 @@ public final class LedgerSourceTask extends SourceTask {
         }
         records.forEach(record -> offset = Optional.of(record.sourceOffset()));
         return records;
+    }
+
+    /** Waits briefly, and returns whether the subscription is running. After a failure, the next call starts over. */
+    private boolean awaitSubscription() throws InterruptedException, ExecutionException {
+        Future<Running> attempt = subscribing.orElseGet(this::startSubscribing);
+        subscribing = Optional.of(attempt);
+        try {
+            running = Optional.of(attempt.get(MAX_WAIT_MILLIS, TimeUnit.MILLISECONDS));
+        } catch (TimeoutException e) {
+            return false;
+        } catch (ExecutionException e) {
+            subscribing = Optional.empty();
+            throw e;
+        }
+        subscribing = Optional.empty();
+        return true;
+    }
+
+    private Future<Running> startSubscribing() {
+        Optional<Map<String, ?>> from = offset;
+        FutureTask<Running> attempt = new FutureTask<>(() -> subscribe(from));
+        Thread thread = new Thread(attempt, "tallystick-kafka-connect");
+        thread.setDaemon(true);
+        thread.start();
+        return attempt;
+    }
+
+    private Running subscribe(Optional<Map<String, ?>> from) {
+        RemoteLedger connected = ledger.orElseGet(client::connect);
+        ledger = Optional.of(connected);
+        if (isStopped) { // stop() may have missed the client
+            connected.close();
+            throw new LedgerClosedException();
+        }
+        try {
+            Subscription started = feed.subscribe(connected, from, this::enqueue);
+            return new Running(started, started.ended());
+        } catch (CompletionException e) {
+            throw explain(e.getCause());
+        }
     }
 
     private void enqueue(SourceRecord record) {
@@ -131,6 +173,7 @@ public final class LedgerSourceTask extends SourceTask {
     @Override
     public void stop() {
         isStopped = true;
+        subscribing.ifPresent(attempt -> attempt.cancel(/* mayInterruptIfRunning= */ true));
         ledger.ifPresent(RemoteLedger::close);
     }
 }

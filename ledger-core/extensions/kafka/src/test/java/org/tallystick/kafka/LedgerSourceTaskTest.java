@@ -2,14 +2,17 @@ package org.tallystick.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpServer;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -56,6 +59,9 @@ import org.tallystick.model.Hash;
 @Timeout(300)
 class LedgerSourceTaskTest {
     private static final String HEARTBEATS = "tallystick-heartbeats";
+
+    /** Well below the 30 s for which a client tries to connect. */
+    private static final Duration PROMPTLY = Duration.ofSeconds(15);
 
     @TempDir
     Path directory;
@@ -348,6 +354,25 @@ class LedgerSourceTaskTest {
     }
 
     @Test
+    void anOutageAtStartupBlocksNeitherPollNorStop() throws Exception {
+        log(node).append("first").join();
+        URI address = gateway.uri();
+        node.close();
+        LedgerSourceTask stopped = start("ledger.log", "audit", "ledger.gateways", address.toString());
+        LedgerSourceTask waiting = start("ledger.log", "audit", "ledger.gateways", address.toString());
+
+        assertTimeoutPreemptively(PROMPTLY, () -> {
+            assertThat(waiting.poll()).isEmpty();
+            assertThat(stopped.poll()).isEmpty();
+            stopped.stop();
+        });
+
+        node = open("node", HttpGateway.listen("127.0.0.1", address.getPort()).publicScope(""));
+        assertThat(poll(waiting, 1)).hasSize(1);
+        assertThat(stopped.poll()).isEmpty();
+    }
+
+    @Test
     void headersReachTheGateway() throws Exception {
         BlockingQueue<Headers> requests = new LinkedBlockingQueue<>();
         HttpServer proxy = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
@@ -367,7 +392,7 @@ class LedgerSourceTaskTest {
                     "ledger.headers",
                     "X-Api-Key: open:sesame\nX-Team: sales");
 
-            assertThatThrownBy(task::poll).hasMessageContaining(address).hasMessageNotContaining("sesame");
+            assertThat(assertFails(task, address)).doesNotContain("sesame");
             assertThat(requests.take())
                     .containsEntry("X-Api-Key", List.of("open:sesame"))
                     .containsEntry("X-Team", List.of("sales"));
