@@ -100,7 +100,9 @@ final class SqlErrors {
                         + " on their rows; on a table of derived rows also the right to add a trigger";
             case "55P03", "HYT00" -> "a transaction of the host holds a lock";
             case "25006" -> "the database is read-only: connect to the primary";
-            case "42P05", "26000" -> "a pooler mixes up prepared statements: add prepareThreshold=0 to the URL";
+            case "42P05", "26000" ->
+                "a pooler mixes up prepared statements, as PgBouncer before 1.24 does by default:"
+                        + " add prepareThreshold=0 to the URL";
             default -> "a statement failed";
         };
     }

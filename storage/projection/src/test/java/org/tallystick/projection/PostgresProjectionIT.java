@@ -2,9 +2,14 @@ package org.tallystick.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Base64;
@@ -279,6 +284,31 @@ class PostgresProjectionIT extends ProjectionContract {
                         .hasSize(Math.min(order, 3));
             }
             assertThat(Town.sql(pooled, "show statement_timeout")).containsExactly("0");
+        }
+    }
+
+    @Test
+    @EnabledIf(value = "hasPooler", disabledReason = "needs PgBouncer")
+    void aPoolerWithoutPreparedStatementsIsExplainedWithTheVersionThatHasThemByDefault() throws Exception {
+        PGSimpleDataSource pooled = postgres.pooler("earnest", "town");
+        pooled.setPrepareThreshold(1);
+
+        SQLException failure = catchThrowableOfType(SQLException.class, () -> prepareOnTwoConnections(pooled));
+
+        assumeTrue(failure != null, "needs a PgBouncer before 1.24");
+        assertThat(SqlErrors.describe(failure)).contains("prepareThreshold=0", "PgBouncer before 1.24");
+        assertThat(Files.readString(Path.of("../../ledger-core/docs/reference/sql-projection.md")))
+                .contains("before version 1.24 add `prepareThreshold=0`");
+        pooled.setPrepareThreshold(0);
+        prepareOnTwoConnections(pooled);
+    }
+
+    private static void prepareOnTwoConnections(PGSimpleDataSource pooled) throws SQLException {
+        for (int client = 0; client < 2; client++) {
+            try (Connection connection = pooled.getConnection();
+                    PreparedStatement statement = connection.prepareStatement("select " + client)) {
+                statement.execute();
+            }
         }
     }
 
