@@ -298,6 +298,24 @@
   <build>
     <plugins>
       <plugin>
+        <!-- For UnsupportedH2IT. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>copy-unsupported-h2</id>
+            <phase>process-test-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifact>com.h2database:h2:2.5.252</artifact>
+              <outputDirectory>${project.build.directory}/unsupported</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <!-- The Kafka connector's tests run the sales service. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -1,5 +1,5 @@
 /** SQL projection: a read model of a ledger's contract tables and events in PostgreSQL or H2. */
-@SuppressWarnings("requires-automatic") // H2 has no module descriptor
+@SuppressWarnings({"module", "requires-automatic"}) // the starter is built later; H2 has no module descriptor
 module org.tallystick.projection {
     requires transitive org.tallystick.core;
     requires transitive java.sql;
@@ -8,4 +8,6 @@ module org.tallystick.projection {
     requires static java.naming;
 
     exports org.tallystick.projection;
+    exports org.tallystick.projection.internal to
+            org.tallystick.spring;
 }

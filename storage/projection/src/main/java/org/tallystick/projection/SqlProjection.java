@@ -47,6 +47,7 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 import org.tallystick.projection.ProjectionTracker.Status;
 import org.tallystick.projection.SqlPosition.Mark;
+import org.tallystick.projection.internal.H2Versions;
 import org.tallystick.schema.decoder.SchemaDecoder;
 import org.tallystick.support.Experimental;
 import org.tallystick.support.ThrottledLogger;
@@ -103,8 +104,11 @@ public final class SqlProjection implements Projection {
     /**
      * Creates a projection into the application's database, whose user must be allowed to create tables. Table names start with
      * {@code ledger_}.
+     *
+     * @throws LedgerException if the database is a file of an unsupported version of H2
      */
     public static SqlProjection into(DataSource source) {
+        H2Versions.requireSupported(Objects.requireNonNull(source, "source"));
         return new SqlProjection(
                 source, CrashTracker.NONE, DEFAULT_PREFIX, EagerTables.ALL, List.of(), new SharedLimits());
     }
@@ -116,11 +120,12 @@ public final class SqlProjection implements Projection {
      * <p>After a crash that may have left the database inconsistent, this method copies it, blocking for a time that grows with
      * its size. See {@link #crashes()}.
      *
-     * @throws LedgerException if the optional dependency {@code com.h2database:h2} is missing, or the subdirectory cannot be
-     *     created
+     * @throws LedgerException if the optional dependency {@code com.h2database:h2} is missing or unsupported, or the
+     *     subdirectory cannot be created
      */
     public static SqlProjection embedded(Path directory) {
         requireH2();
+        H2Versions.requireSupported();
         EmbeddedDatabase database = EmbeddedDatabase.in(directory);
         return new SqlProjection(database, database, DEFAULT_PREFIX, EagerTables.ALL, List.of(), new SharedLimits());
     }

@@ -15,6 +15,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.tallystick.model.LedgerException;
+import org.tallystick.projection.internal.H2Versions;
 
 /**
  * A connection to PostgreSQL or H2 that hides their dialect differences. It keeps no server state beyond a transaction, so it
@@ -58,6 +60,11 @@ final class SqlSession implements AutoCloseable {
         this.postgres = product.equals("PostgreSQL");
         if (!postgres && !product.equals("H2")) {
             throw new SQLException("a projection needs PostgreSQL or H2, not " + product, MISMATCH);
+        }
+        try {
+            H2Versions.requireSupported(connection.getMetaData());
+        } catch (LedgerException e) {
+            throw new SQLException(e.getMessage(), MISMATCH, e);
         }
         this.autoCommitBefore = connection.getAutoCommit();
         this.networkTimeoutBefore = connection.getNetworkTimeout();

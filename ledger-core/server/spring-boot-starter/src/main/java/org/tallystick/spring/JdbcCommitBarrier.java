@@ -16,6 +16,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.function.SingletonSupplier;
 import org.tallystick.model.LedgerException;
+import org.tallystick.projection.internal.H2Versions;
 
 /**
  * The commit barrier for the SQL databases that Spring Modulith supports. Each saves its commits in order, so one durable commit
@@ -56,6 +57,7 @@ final class JdbcCommitBarrier implements CommitBarrier {
                 .orElseGet(() -> all.stream().toList());
         List<JdbcCommitBarrier> barriers = databases.stream()
                 .map(HostBeans::withoutTransactionProxy)
+                .map(H2Versions::requireSupported)
                 .map(database -> new JdbcCommitBarrier(database, TransactionManagers.of(database, beans), write))
                 .toList();
         return () -> {

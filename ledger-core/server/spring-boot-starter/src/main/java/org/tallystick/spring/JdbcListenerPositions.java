@@ -25,6 +25,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.function.SingletonSupplier;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.model.Hash;
+import org.tallystick.projection.internal.H2Versions;
 
 /** Stores listener positions in the application's database. A separate class, because Spring JDBC is optional. */
 final class JdbcListenerPositions implements ListenerPositions {
@@ -76,6 +77,7 @@ final class JdbcListenerPositions implements ListenerPositions {
     static Optional<ListenerPositions> of(BeanFactory beans, Hash chain) {
         return Optional.ofNullable(beans.getBeanProvider(DataSource.class).getIfUnique())
                 .map(HostBeans::withoutTransactionProxy)
+                .map(H2Versions::requireSupported)
                 .map(PoolSchema::requireStableSchema)
                 .map(found -> new JdbcListenerPositions(found, TransactionManagers.of(found, beans), chain));
     }
