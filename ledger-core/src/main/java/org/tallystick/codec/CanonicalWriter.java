@@ -3,6 +3,7 @@ package org.tallystick.codec;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import org.tallystick.internal.limiter.ExecutionLimiter;
+import org.tallystick.internal.text.CallLimit;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
@@ -115,13 +116,16 @@ public final class CanonicalWriter {
 
     /** Writes up to 65,535 bytes with a two-byte length prefix. */
     public CanonicalWriter bytes16(Bytes value) {
+        if (value.size() > 0xFFFF) {
+            throw CallLimit.FIELD_TOO_LARGE.exceeded(value.size() + " does not fit; the range is 0 to 65535");
+        }
         return u16(value.size()).raw(value);
     }
 
     /** Writes at most {@code max} bytes with a two-byte length prefix; {@code what} names them in the error message. */
     public CanonicalWriter bytes16(Bytes value, String what, int max) {
         if (value.size() > max) {
-            throw new IllegalArgumentException(what + " has " + value.size() + " bytes, at most " + max);
+            throw CallLimit.FIELD_TOO_LARGE.exceeded(what + " has " + value.size() + " bytes, at most " + max);
         }
         return bytes16(value);
     }
@@ -153,9 +157,10 @@ public final class CanonicalWriter {
             throw new IllegalArgumentException(what + ": " + e.getMessage(), e);
         }
         int length = size - begin - 2;
-        if (length > max || value.indexOf('\0') >= 0) {
-            throw new IllegalArgumentException(
-                    what + (length > max ? " has " + length + " bytes, at most " + max : " has the character U+0000"));
+        if (length > max) {
+            throw CallLimit.FIELD_TOO_LARGE.exceeded(what + " has " + length + " bytes, at most " + max);
+        } else if (value.indexOf('\0') >= 0) {
+            throw new IllegalArgumentException(what + " has the character U+0000");
         }
         System.arraycopy(buffer, begin + 2, buffer, begin, length);
         size -= 2;

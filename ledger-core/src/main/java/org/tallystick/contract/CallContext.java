@@ -119,7 +119,7 @@ public interface CallContext extends StateReader {
     /** Returns the bridge, which verifies events of other ledgers. */
     BridgeContext bridge();
 
-    /** Emits an event record declared by the contract. */
+    /** Emits an event record declared by the contract. A call emits at most 64 events. */
     void emit(Event event);
 
     /**

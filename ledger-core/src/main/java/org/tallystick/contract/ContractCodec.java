@@ -22,6 +22,7 @@ import org.tallystick.internal.schema.Binding;
 import org.tallystick.internal.schema.BuiltInVersions;
 import org.tallystick.internal.schema.JsonValueReader;
 import org.tallystick.internal.schema.ValueCodec;
+import org.tallystick.internal.text.CallLimit;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
@@ -186,7 +187,12 @@ public final class ContractCodec {
     private Bytes requireRequestSize(Object request, Bytes encoded) {
         if (encoded.size() > MAX_REQUEST_BYTES) {
             int nameBytes = classes.nameOf(request).length() + 1;
-            requireSize(request, encoded.size() - nameBytes, MAX_REQUEST_BYTES, "a call or query");
+            requireSize(
+                    request,
+                    encoded.size() - nameBytes,
+                    MAX_REQUEST_BYTES,
+                    "a call or query",
+                    CallLimit.REQUEST_TOO_LARGE);
         }
         return encoded;
     }
@@ -201,14 +207,14 @@ public final class ContractCodec {
 
     private Bytes encodeReason(Reason reason) {
         Bytes encoded = codecToWrite(reasons, classes.nameOf(reason)).encode(reason);
-        requireSize(reason, encoded.size(), Outcome.MAX_VALUES, "a reason");
+        requireSize(reason, encoded.size(), Outcome.MAX_VALUES, "a reason", CallLimit.REASON_TOO_LARGE);
         return encoded;
     }
 
-    private void requireSize(Object value, int size, int maxBytes, String kind) {
+    private void requireSize(Object value, int size, int maxBytes, String kind, CallLimit limit) {
         RecordType record = size > maxBytes ? recordsWithDefaultLimits.get(value.getClass()) : null;
         if (record != null) {
-            throw new IllegalArgumentException(FieldAdvice.tooLarge(record.name(), size, kind, maxBytes, record));
+            throw limit.exceeded(FieldAdvice.tooLarge(record.name(), size, kind, maxBytes, record));
         }
     }
 
@@ -394,7 +400,7 @@ public final class ContractCodec {
     public ContractEvent encode(Event event) {
         String name = classes.nameOf(event);
         Bytes data = codecToWrite(events, name).encode(event);
-        requireSize(event, data.size(), ContractEvent.MAX_DATA, "an event");
+        requireSize(event, data.size(), ContractEvent.MAX_DATA, "an event", CallLimit.EVENT_TOO_LARGE);
         return new ContractEvent(id, name, data);
     }
 

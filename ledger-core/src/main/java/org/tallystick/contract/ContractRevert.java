@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.tallystick.internal.text.CallLimit;
 import org.tallystick.internal.text.RevertText;
 import org.tallystick.internal.text.RevertTracer;
 import org.tallystick.internal.text.TextBounds;
@@ -99,7 +100,11 @@ public final class ContractRevert extends Exception {
     }
 
     private static String checked(String code) {
-        TextBounds.requireAscii(Objects.requireNonNull(code, "code"), Outcome.MAX_CODE, "a revert's code");
+        TextBounds.requireAscii(
+                Objects.requireNonNull(code, "code"),
+                Outcome.MAX_CODE,
+                "a revert's code",
+                CallLimit.INVALID_REVERT_CODE);
         return code;
     }
 

@@ -4,6 +4,7 @@ import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.schema.Binding;
 import org.tallystick.internal.schema.ValueCodec;
+import org.tallystick.internal.text.CallLimit;
 import org.tallystick.model.Bytes;
 import org.tallystick.schema.FieldType;
 
@@ -75,7 +76,7 @@ record KeyFieldEncoder(String what, FieldType type, ValueCodec<Object> codec, bo
     private Bytes requireOrdered(Bytes bound) {
         chargeIfLong(bound.size());
         if (abbreviates && bound.size() > ORDERED_BYTES) {
-            throw new IllegalArgumentException("the index orders " + what + " by its first " + ORDERED_BYTES
+            throw CallLimit.INDEX_BOUND_TOO_LONG.exceeded("the index orders " + what + " by its first " + ORDERED_BYTES
                     + " bytes, as it has no @MaxBytes; start the range at a shorter value");
         }
         return bound;

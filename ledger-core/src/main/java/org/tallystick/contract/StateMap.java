@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.schema.ValueCodec;
+import org.tallystick.internal.text.CallLimit;
 import org.tallystick.model.Bytes;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.FieldType;
@@ -133,7 +134,7 @@ public final class StateMap<K, V> {
     public Bytes stateKey(K key) {
         Bytes encoded = encodeKey(key);
         if (encoded.size() > CallContext.MAX_KEY) {
-            throw new IllegalArgumentException(FieldAdvice.tooLarge(
+            throw CallLimit.INVALID_KEY_SIZE.exceeded(FieldAdvice.tooLarge(
                     "a key of table " + name, encoded.size() - 1, "an encoded key", CallContext.MAX_KEY - 1, keyType));
         }
         return encoded;
@@ -189,7 +190,7 @@ public final class StateMap<K, V> {
 
     private static void requireListSize(int size) {
         if (size < 0 || size > MAX_LIST) {
-            throw new IllegalArgumentException("a list has at most " + MAX_LIST + " entries, not " + size);
+            throw CallLimit.INVALID_PAGE_SIZE.exceeded("a list has at most " + MAX_LIST + " entries, not " + size);
         }
     }
 
@@ -333,7 +334,7 @@ public final class StateMap<K, V> {
          */
         public boolean fill(CallContext context, int max) {
             if (max < 1 || max > MAX_LIST) {
-                throw new IllegalArgumentException("fill takes 1 to " + MAX_LIST + " entries, not " + max);
+                throw CallLimit.INVALID_PAGE_SIZE.exceeded("fill takes 1 to " + MAX_LIST + " entries, not " + max);
             }
             return positions.fill(context, max);
         }

@@ -1,6 +1,7 @@
 package org.tallystick.model;
 
 import java.util.Objects;
+import org.tallystick.internal.text.CallLimit;
 import org.tallystick.internal.text.TextBounds;
 
 /**
@@ -19,9 +20,9 @@ public record ContractEvent(ContractId contract, String name, Bytes data) {
 
     public ContractEvent {
         Objects.requireNonNull(contract, "contract");
-        TextBounds.requireAscii(name, MAX_NAME, "an event's name");
+        TextBounds.requireAscii(name, MAX_NAME, "an event's name", CallLimit.INVALID_EVENT_NAME);
         if (data.size() > MAX_DATA) {
-            throw new IllegalArgumentException("an event has at most 4096 bytes of data, not " + data.size());
+            throw CallLimit.EVENT_TOO_LARGE.exceeded("an event has at most 4096 bytes of data, not " + data.size());
         }
     }
 }

@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
+import org.tallystick.internal.text.CallLimit;
 import org.tallystick.internal.text.RevertText;
 import org.tallystick.internal.text.TextBounds;
 
@@ -18,7 +19,7 @@ public sealed interface Outcome {
     record Succeeded(Bytes result) implements Outcome {
         public Succeeded {
             if (result.size() > MAX_RESULT) {
-                throw new IllegalArgumentException("a result has at most 4096 bytes, not " + result.size());
+                throw CallLimit.RESULT_TOO_LARGE.exceeded("a result has at most 4096 bytes, not " + result.size());
             }
         }
     }
@@ -35,7 +36,7 @@ public sealed interface Outcome {
         public Repeated {
             Objects.requireNonNull(firstTransactionId, "firstTransactionId");
             if (result.size() > MAX_RESULT) {
-                throw new IllegalArgumentException("a result has at most 4096 bytes, not " + result.size());
+                throw CallLimit.RESULT_TOO_LARGE.exceeded("a result has at most 4096 bytes, not " + result.size());
             }
         }
     }

@@ -24,7 +24,7 @@ import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.ContractStateReader;
 import org.tallystick.internal.execution.ResourceMeter;
 import org.tallystick.internal.limiter.ExecutionLimitError;
-import org.tallystick.internal.limiter.ExecutionLimiter;
+import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.internal.merkle.MerkleProofs;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.SchemaHistory;
@@ -249,7 +249,10 @@ public final class ProofGenerator {
             return view.state(key);
         });
         try {
-            ExecutionLimiter.forQuery().run(() -> contract.query(wanted.query(), state));
+            ResourceMeter.newLimiter(
+                            ExecutionLimits.MAX,
+                            view.head().epochInfo().config().parameters())
+                    .run(() -> contract.query(wanted.query(), state));
         } catch (ContractRevert | ResourceMeter.Exhausted e) {
             LOG.debug("generating a proof that a query of contract {} fails", contract.id(), SafeText.thrown(e));
         } catch (LedgerException | ExecutionLimitError e) {

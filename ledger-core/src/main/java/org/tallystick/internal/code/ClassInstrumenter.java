@@ -21,6 +21,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.tallystick.internal.code.check.BoundedReader;
 import org.tallystick.internal.code.check.Charge;
+import org.tallystick.internal.code.check.Growth;
 import org.tallystick.internal.code.check.MemberResolver;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.model.Bytes;
@@ -40,17 +41,20 @@ final class ClassInstrumenter extends ClassVisitor {
     private final String self;
     private final boolean isInterface;
     private final boolean metersIterators;
+    private final Optional<GrowthBridges> growthBridges;
     private int instanceFields;
 
     /** A synthetic method that wraps a method reference, like a lambda body. */
     private record Bridge(String name, String descriptor, Handle target, int line) {}
 
-    private ClassInstrumenter(ClassReader reader, ClassWriter out, MemberResolver members, boolean metersIterators) {
+    private ClassInstrumenter(
+            ClassReader reader, ClassWriter out, MemberResolver members, boolean metersIterators, boolean isCompact) {
         super(Opcodes.ASM9, new TypeSubstitution(new AnnotationFilter(out), members));
         this.members = members;
         this.metersIterators = metersIterators;
         this.self = reader.getClassName();
         this.isInterface = (reader.getAccess() & Opcodes.ACC_INTERFACE) != 0;
+        this.growthBridges = isCompact ? Optional.of(new GrowthBridges(self, isInterface)) : Optional.empty();
     }
 
     /** Returns the instrumented class files of code that has passed the check, or throws {@link InvalidCodeException}. */
@@ -66,12 +70,11 @@ final class ClassInstrumenter extends ClassVisitor {
 
     private static byte[] instrument(String name, Bytes classFile, MemberResolver members, boolean metersIterators) {
         try {
-            ClassReader reader = BoundedReader.of(classFile);
-            ClassWriter out = new ClassWriter(0);
-            ClassInstrumenter instrumenter = new ClassInstrumenter(reader, out, members, metersIterators);
-            reader.accept(instrumenter.new SizingPass(), ClassReader.SKIP_DEBUG);
-            BoundedReader.of(classFile).accept(instrumenter, ClassReader.EXPAND_FRAMES);
-            return out.toByteArray();
+            try {
+                return rewrite(classFile, members, metersIterators, /* isCompact= */ false);
+            } catch (MethodTooLargeException e) {
+                return rewrite(classFile, members, metersIterators, /* isCompact= */ true);
+            }
         } catch (MethodTooLargeException e) {
             throw new InvalidCodeException(
                     name,
@@ -83,6 +86,15 @@ final class ClassInstrumenter extends ClassVisitor {
         } catch (RuntimeException e) { // ASM does not validate its input
             throw new InvalidCodeException(name, "the class file of " + name + " cannot be used: " + e.getMessage());
         }
+    }
+
+    private static byte[] rewrite(Bytes classFile, MemberResolver members, boolean metersIterators, boolean isCompact) {
+        ClassReader reader = BoundedReader.of(classFile);
+        ClassWriter out = new ClassWriter(0);
+        ClassInstrumenter instrumenter = new ClassInstrumenter(reader, out, members, metersIterators, isCompact);
+        reader.accept(instrumenter.new SizingPass(), ClassReader.SKIP_DEBUG);
+        BoundedReader.of(classFile).accept(instrumenter, ClassReader.EXPAND_FRAMES);
+        return out.toByteArray();
     }
 
     /** The first pass, which measures each method. */
@@ -128,6 +140,15 @@ final class ClassInstrumenter extends ClassVisitor {
 
     Charge charge(String owner, String name, String descriptor) {
         return members.charge(owner, name, descriptor);
+    }
+
+    Growth growth(String owner, String name, String descriptor) {
+        return members.growth(owner, name, descriptor);
+    }
+
+    /** Present if the class is too large for charging growth inline. */
+    Optional<GrowthBridges> growthBridges() {
+        return growthBridges;
     }
 
     boolean mayExposeIdentity(String owner, String name, String descriptor) {
@@ -193,6 +214,7 @@ final class ClassInstrumenter extends ClassVisitor {
             MethodVisitor out = super.visitMethod(access, bridge.name(), bridge.descriptor(), null, null);
             write(bridge, new MethodInstrumenter(this, out, whole, bridge.name(), bridge.descriptor()));
         }
+        growthBridges.ifPresent(written -> written.writeTo(cv));
         super.visitEnd();
     }
 

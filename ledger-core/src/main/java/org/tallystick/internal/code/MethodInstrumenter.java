@@ -13,6 +13,8 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.tallystick.internal.code.check.Charge;
+import org.tallystick.internal.code.check.Growth;
+import org.tallystick.internal.code.check.MemberResolver;
 import org.tallystick.internal.limiter.ExceptionMessages;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.limiter.HashCodes;
@@ -53,6 +55,7 @@ final class MethodInstrumenter extends StepCounter {
     private final int depthVariable;
     private final int frames;
     private final SizeCharges charges;
+    private final GrowthCharges growthCharges;
     private final Label prologue = new Label();
     private final Map<Label, Integer> stepsBefore = new HashMap<>();
     private final Map<Label, Label> handlerEntries = new LinkedHashMap<>();
@@ -75,6 +78,7 @@ final class MethodInstrumenter extends StepCounter {
         this.frames = (name.equals("<clinit>") ? FRAMES_PER_INITIALISER : 1)
                 + (totals.maxLocals() + totals.maxStack()) / SLOTS_PER_FRAME;
         this.charges = new SizeCharges(out, limiterVariable, depthVariable + 1);
+        this.growthCharges = new GrowthCharges(out, limiterVariable, depthVariable + 1);
     }
 
     @Override
@@ -231,20 +235,48 @@ final class MethodInstrumenter extends StepCounter {
                 registerMessage(signature);
             }
         }
-        boolean isVirtual = opcode == Opcodes.INVOKEVIRTUAL || opcode == Opcodes.INVOKEINTERFACE;
-        Optional<String> substitute = owner.substitute(type, method, signature);
-        charges.invocation(charge, hasReceiver, type, method, signature, () -> {
-            if (isVirtual && owner.mayExposeIdentity(type, method, signature)) {
-                callForReceiver(method);
-            } else if (substitute.isEmpty()) {
-                super.visitMethodInsn(opcode, type, method, signature, isInterface);
-            } else if (method.equals("<init>")) {
-                callFactory(substitute.get(), type, signature);
-            } else {
-                String replacement = owner.replacement(type, method, signature, hasReceiver);
-                super.visitMethodInsn(Opcodes.INVOKESTATIC, substitute.get(), method, replacement, false);
+        Growth growth = owner.growth(type, method, signature);
+        Optional<String> factory = owner.substitute(type, method, signature).filter(any -> method.equals("<init>"));
+        Runnable call = factory.isPresent()
+                ? () -> callFactory(factory.get(), type, signature)
+                : () -> call(new Invocation(opcode, type, method, signature, isInterface), growth);
+        chargeGrowth(growth, signature, () -> charges.invocation(charge, hasReceiver, type, method, signature, call));
+    }
+
+    /** In a class with bridges, a constructor and a concatenation have only their charge, which counts each character once. */
+    private void chargeGrowth(Growth growth, String signature, Runnable invocation) {
+        growthCharges.around(owner.growthBridges().isEmpty() ? growth : Growth.NONE, signature, invocation);
+    }
+
+    private void call(Invocation member, Growth growth) {
+        Invocation target = substituted(member);
+        if (growth != Growth.NONE && owner.growthBridges().isPresent() && target.opcode() != Opcodes.INVOKESPECIAL) {
+            if (target.opcode() == Opcodes.INVOKEINTERFACE
+                    && MemberResolver.substitute(target.owner()).equals(target.owner())) {
+                mv.visitInsn(Opcodes.NOP); // keeps the size, so that all nodes of a protocol accept the same methods
+                mv.visitInsn(Opcodes.NOP);
             }
-        });
+            target = owner.growthBridges().get().to(target, growth, member.descriptor());
+        }
+        super.visitMethodInsn(
+                target.opcode(), target.owner(), target.name(), target.descriptor(), target.isInterface());
+    }
+
+    /** Returns the call of a method's substitute, or else the call itself. */
+    private Invocation substituted(Invocation member) {
+        String type = member.owner();
+        String method = member.name();
+        boolean isVirtual = member.opcode() == Opcodes.INVOKEVIRTUAL || member.opcode() == Opcodes.INVOKEINTERFACE;
+        if (isVirtual && owner.mayExposeIdentity(type, method, member.descriptor())) {
+            return method.equals("toString")
+                    ? Invocation.ofStatic(SizeCharges.VALUE_TEXT, "textOfReceiver", SizeCharges.TO_TEXT)
+                    : Invocation.ofStatic(HASH_CODES, "hashOfReceiver", "(Ljava/lang/Object;)I");
+        }
+        boolean hasReceiver = member.opcode() != Opcodes.INVOKESTATIC;
+        return owner.substitute(type, method, member.descriptor())
+                .map(holder -> Invocation.ofStatic(
+                        holder, method, owner.replacement(type, method, member.descriptor(), hasReceiver)))
+                .orElse(member);
     }
 
     /** Passes the message among the arguments of an exception's constructor through {@link ExceptionMessages}. */
@@ -259,16 +291,6 @@ final class MethodInstrumenter extends StepCounter {
         }
         if (hasCause) {
             mv.visitInsn(Opcodes.SWAP);
-        }
-    }
-
-    /** Calls the substitute of {@code toString} or {@code hashCode}. */
-    private void callForReceiver(String method) {
-        if (method.equals("toString")) {
-            super.visitMethodInsn(
-                    Opcodes.INVOKESTATIC, SizeCharges.VALUE_TEXT, "textOfReceiver", SizeCharges.TO_TEXT, false);
-        } else {
-            super.visitMethodInsn(Opcodes.INVOKESTATIC, HASH_CODES, "hashOfReceiver", "(Ljava/lang/Object;)I", false);
         }
     }
 
@@ -289,9 +311,15 @@ final class MethodInstrumenter extends StepCounter {
     public void visitInvokeDynamicInsn(String method, String signature, Handle bootstrap, Object... arguments) {
         Object[] passed = arguments;
         Handle linker = bootstrap;
-        String linked = signature;
         switch (bootstrap.getOwner()) {
-            case "java/lang/invoke/StringConcatFactory" -> linked = charges.concatenation(signature, arguments);
+            case "java/lang/invoke/StringConcatFactory" -> {
+                chargeGrowth(
+                        Growth.RESULT,
+                        signature,
+                        () -> super.visitInvokeDynamicInsn(
+                                method, charges.concatenation(signature, arguments), bootstrap, arguments));
+                return;
+            }
             case "java/lang/runtime/ObjectMethods" -> {
                 charges.recordMethod(method, signature, arguments);
                 isGenerated = true;
@@ -303,7 +331,7 @@ final class MethodInstrumenter extends StepCounter {
             }
             default -> throw new IllegalArgumentException("it has the bootstrap method " + bootstrap.getName());
         }
-        super.visitInvokeDynamicInsn(method, linked, linker, passed);
+        super.visitInvokeDynamicInsn(method, signature, linker, passed);
     }
 
     @Override
@@ -322,6 +350,6 @@ final class MethodInstrumenter extends StepCounter {
             charges.call("caught", "(Ljava/lang/Object;II)V");
             mv.visitJumpInsn(Opcodes.GOTO, handler);
         });
-        super.visitMaxs(stack + ADDED_STACK, charges.maxLocals());
+        super.visitMaxs(stack + ADDED_STACK, Math.max(charges.maxLocals(), growthCharges.maxLocals()));
     }
 }

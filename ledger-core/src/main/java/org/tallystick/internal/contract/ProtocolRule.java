@@ -45,6 +45,12 @@ public enum ProtocolRule {
     /** Quotas apply from the admission of the second organisation. */
     QUOTAS_FROM_SECOND_MEMBER(3),
 
+    /** Contract code pays for all the memory of the texts and bytes that it creates, and of the buffers that it grows. */
+    CHARGED_GROWTH(3),
+
+    /** A call that exceeds a {@link org.tallystick.internal.text.CallLimit} reverts with its code, instead of failing. */
+    NAMED_LIMITS(3),
+
     /** The node of a sole governor does not start with changed code under a contract's active version. */
     NO_IGNORED_EDITS(3);
 

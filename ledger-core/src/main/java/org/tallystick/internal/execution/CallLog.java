@@ -2,8 +2,10 @@ package org.tallystick.internal.execution;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.tallystick.internal.text.CallLimit;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.NestedCall;
+import org.tallystick.model.Receipt;
 
 /**
  * Collects the events and the calls between contracts for a receipt. Work that may be undone, or that has its own limit on events,
@@ -27,6 +29,13 @@ final class CallLog {
 
     Mark mark() {
         return new Mark(events.size(), calls.size());
+    }
+
+    /** Throws if the log has the most events that a call may emit. */
+    void requireCapacity() {
+        if (events.size() == Receipt.MAX_EVENTS) {
+            throw CallLimit.TOO_MANY_EVENTS.reached(CallLimit.TOO_MANY_EVENTS.message());
+        }
     }
 
     void add(ContractEvent event) {

@@ -13,6 +13,8 @@ import org.tallystick.internal.contract.IdempotencyKeys;
 import org.tallystick.internal.contract.LibraryReverts;
 import org.tallystick.internal.contract.ProtocolRule;
 import org.tallystick.internal.limiter.ExecutionLimitError;
+import org.tallystick.internal.text.CallLimit;
+import org.tallystick.internal.text.RevertTracer;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
@@ -108,7 +110,7 @@ final class CallRunner {
         meter.use(ResourceMeter.unitsOf(knownSteps.orElse(0)));
         return knownSteps.isPresent() || BuiltInContracts.runsOnlyOwnCode(contract)
                 ? ContractSet.run(contract, call, context)
-                : meter.run(() -> ContractSet.run(contract, call, context));
+                : meter.run(context.config().parameters(), () -> ContractSet.run(contract, call, context));
     }
 
     private Outcome outcomeOf(Throwable thrown, ContractId called, ContractCallContext context, ResourceMeter meter) {
@@ -120,11 +122,28 @@ final class CallRunner {
         }
         boolean isDeterministic = thrown instanceof Exception && !Throwables.isOutOfMemory(thrown);
         if (isDeterministic || (thrown instanceof ExecutionLimitError && meter.isAborted())) {
+            Optional<ContractRevert> atLimit = revertAtLimit(thrown, called, context);
+            if (atLimit.isPresent()) {
+                return reverted(called, atLimit.get());
+            }
             log(called, context.transactionId(), thrown);
         } else {
             context.recordLocalFailure(thrown);
         }
         return new Outcome.Failed(Outcome.Cause.EXCEPTION);
+    }
+
+    /** Returns the revert that names the limit which a contract has exceeded; empty for any other failure, and before protocol 3. */
+    static Optional<ContractRevert> revertAtLimit(Throwable thrown, ContractId contract, ContractCallContext context) {
+        Optional<CallLimit> limit = CallLimit.causing(thrown);
+        if (limit.isEmpty()
+                || !ProtocolRule.NAMED_LIMITS.appliesTo(context.config().parameters())) {
+            return Optional.empty();
+        }
+        log(contract, context.transactionId(), thrown);
+        ContractRevert revert =
+                ContractRevert.withLocalMessage(limit.get().code(), String.valueOf(thrown.getMessage()));
+        return Optional.of(RevertTracer.replacing(thrown, revert));
     }
 
     private Outcome reverted(ContractId called, ContractRevert revert) {

@@ -56,7 +56,7 @@ public record CallSimulator(ContractSet contracts, BlockState head, StateReads s
         try {
             Contract<?> contract = contracts.find(body.contract()).orElseThrow();
             meter.call(body.call().size());
-            meter.run(() -> ContractSet.run(contract, body.call(), context));
+            meter.run(context.config().parameters(), () -> ContractSet.run(contract, body.call(), context));
             return new Estimate(true, meter.used());
         } catch (ContractRevert | RuntimeException | Error e) { // thrown by the contract, as in block execution
             context.rethrowLocalException(); // throws if the store has failed
@@ -75,7 +75,7 @@ public record CallSimulator(ContractSet contracts, BlockState head, StateReads s
                 proposal,
                 Instant.ofEpochMilli(time),
                 new ContractStateReader(contracts, GovernanceContract.ID, callState::get));
-        return meter.run(() -> {
+        return meter.run(context.config().parameters(), () -> {
             context.callAll(ThresholdCalls.inExecutionOrder(head.epochInfo().config(), proposal), decision);
             return callState.changes();
         });

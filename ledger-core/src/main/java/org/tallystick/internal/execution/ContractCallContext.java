@@ -44,6 +44,7 @@ import org.tallystick.internal.limiter.CallTimer;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.SchemaHistory;
 import org.tallystick.internal.state.StateKey;
+import org.tallystick.internal.text.CallLimit;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Amount;
@@ -149,7 +150,7 @@ final class ContractCallContext implements SystemContext, BridgeContext {
     public void put(Bytes key, Bytes value) {
         Objects.requireNonNull(value, "value");
         if (value.size() > MAX_VALUE) {
-            throw new IllegalArgumentException("a state value has at most 65536 bytes, not " + value.size());
+            throw CallLimit.VALUE_TOO_LARGE.exceeded("a state value has at most 65536 bytes, not " + value.size());
         }
         meter.write(key.size() + value.size());
         state.put(hashed(key), value.compact()); // a view would keep the whole call data in memory
@@ -172,7 +173,7 @@ final class ContractCallContext implements SystemContext, BridgeContext {
 
     private HashedKey hashed(Bytes key) {
         if (key.size() == 0 || key.size() > MAX_KEY) {
-            throw new IllegalArgumentException("a state key has 1 to 256 bytes, not " + key.size());
+            throw CallLimit.INVALID_KEY_SIZE.exceeded("a state key has 1 to 256 bytes, not " + key.size());
         }
         if (lastKey == null || !lastKey.key().key().equals(key)) {
             lastKey = HashedKey.of(StateKey.of(contract, key), hasher);
@@ -260,7 +261,7 @@ final class ContractCallContext implements SystemContext, BridgeContext {
 
     @Override
     public void emit(String name, Bytes data) {
-        require(eventCount() != Receipt.MAX_EVENTS, "a call emits at most 64 events");
+        log.requireCapacity();
         meter.event(data.size());
         log.add(new ContractEvent(contract, name, data));
     }

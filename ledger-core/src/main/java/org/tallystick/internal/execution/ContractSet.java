@@ -25,11 +25,13 @@ import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.limiter.CallTimer;
 import org.tallystick.internal.limiter.ExecutionLimiter;
+import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.text.RevertTracer;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.Parameters;
 import org.tallystick.model.SafeText;
 
 /**
@@ -139,8 +141,9 @@ public record ContractSet(
     }
 
     /** Runs a query under its own execution limiter, and passes on what it logs. */
-    public Bytes query(Contract<?> contract, Bytes request, StateReader state) throws ContractRevert {
-        ExecutionLimiter limiter = ExecutionLimiter.forQuery();
+    public Bytes query(Contract<?> contract, Bytes request, StateReader state, Parameters parameters)
+            throws ContractRevert {
+        ExecutionLimiter limiter = ResourceMeter.newLimiter(ExecutionLimits.MAX, parameters);
         try {
             return log.watch(contract.id(), () -> "query", () -> limiter.run(() -> contract.query(request, state)));
         } finally {
@@ -212,7 +215,11 @@ public record ContractSet(
 
     /** Decodes a call to the contract's call type, and executes it. */
     static <C> Bytes run(Contract<C> contract, Bytes call, ContractCallContext context) throws ContractRevert {
-        return timed(contract, () -> decodeAndExecute(contract, call, context));
+        try {
+            return timed(contract, () -> decodeAndExecute(contract, call, context));
+        } catch (RuntimeException e) {
+            throw CallRunner.revertAtLimit(e, contract.id(), context).orElseThrow(() -> e);
+        }
     }
 
     private static <C> Bytes decodeAndExecute(Contract<C> contract, Bytes call, ContractCallContext context)

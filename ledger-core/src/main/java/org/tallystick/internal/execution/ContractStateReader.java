@@ -21,6 +21,7 @@ import org.tallystick.contract.members.MembersState;
 import org.tallystick.internal.contract.DueQuery;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
+import org.tallystick.internal.text.CallLimit;
 import org.tallystick.internal.text.PosixTimeZone;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
@@ -97,7 +98,7 @@ public record ContractStateReader(
     public <R> R query(Query<R> query) throws ContractRevert {
         RecordContract other = contracts.of(query.getClass());
         if (depth == MAX_DEPTH) {
-            throw new IllegalStateException("more than " + MAX_DEPTH + " nested cross-contract queries");
+            throw CallLimit.QUERY_TOO_DEEP.reached("more than " + MAX_DEPTH + " nested cross-contract queries");
         }
         meter.call(0);
         guard.check(contract, other.id());

@@ -1,10 +1,12 @@
 package org.tallystick.internal.execution;
 
 import java.util.List;
+import org.tallystick.internal.contract.ProtocolRule;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.internal.limiter.LogBuffer;
 import org.tallystick.internal.text.RevertTracer;
+import org.tallystick.model.Parameters;
 
 /**
  * Meters the resource units (gas) of one execution. The prices are part of the protocol: a read costs 10 plus one per 32 bytes;
@@ -41,9 +43,14 @@ public final class ResourceMeter {
         this.limit = limit;
     }
 
+    /** Creates an execution limiter with the prices of a ledger's protocol. */
+    public static ExecutionLimiter newLimiter(ExecutionLimits limits, Parameters parameters) {
+        return new ExecutionLimiter(limits, ProtocolRule.CHARGED_GROWTH.appliesTo(parameters));
+    }
+
     /** Runs a task that may reach contract code, and bills its steps. Call it at most once. */
-    <T, E extends Exception> T run(ExecutionLimiter.Work<T, E> work) throws E {
-        limiter = new ExecutionLimiter(ExecutionLimits.MAX);
+    <T, E extends Exception> T run(Parameters parameters, ExecutionLimiter.Work<T, E> work) throws E {
+        limiter = newLimiter(ExecutionLimits.MAX, parameters);
         use(0);
         return limiter.run(work);
     }

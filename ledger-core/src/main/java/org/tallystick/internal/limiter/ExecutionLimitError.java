@@ -19,12 +19,18 @@ public final class ExecutionLimitError extends Error {
     static ExecutionLimitError atCurrentLine(String reason) {
         StackTraceElement[] trace = new Throwable().getStackTrace();
         for (StackTraceElement frame : trace) {
-            if (String.valueOf(frame.getClassLoaderName()).startsWith(LOADER_PREFIX)) {
+            if (frame.getLineNumber() >= 0
+                    && String.valueOf(frame.getClassLoaderName()).startsWith(LOADER_PREFIX)) {
                 return new ExecutionLimitError(
                         reason + " (" + frame.getFileName() + ":" + frame.getLineNumber() + ")", trace);
             }
         }
         return new ExecutionLimitError(reason, trace);
+    }
+
+    ExecutionLimitError causedBy(Throwable cause) {
+        initCause(cause);
+        return this;
     }
 
     @Override

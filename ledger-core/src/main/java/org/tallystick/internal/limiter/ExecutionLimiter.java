@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.tallystick.internal.text.CallLimit;
 import org.tallystick.model.Bytes;
 
 /**
@@ -50,6 +51,7 @@ public final class ExecutionLimiter {
 
     private final ExecutionLimits limits;
     private final boolean isConstruction;
+    private final boolean chargesGrowth;
     private long maxSteps;
     private final CallTimer timer = CallTimer.current(); // null without a deadline
     private long stepsLeft;
@@ -71,12 +73,18 @@ public final class ExecutionLimiter {
         T run() throws E;
     }
 
-    /** Creates a limiter with a full budget. */
+    /** Creates a limiter with a full budget, and the prices of the newest protocol. */
     public ExecutionLimiter(ExecutionLimits limits) {
-        this(limits, false);
+        this(limits, /* chargesGrowth= */ true);
     }
 
-    private ExecutionLimiter(ExecutionLimits limits, boolean isConstruction) {
+    /** Creates a limiter with a full budget; see {@link #chargesGrowth}. */
+    public ExecutionLimiter(ExecutionLimits limits, boolean chargesGrowth) {
+        this(limits, chargesGrowth, /* isConstruction= */ false);
+    }
+
+    private ExecutionLimiter(ExecutionLimits limits, boolean chargesGrowth, boolean isConstruction) {
+        this.chargesGrowth = chargesGrowth;
         this.limits = limits;
         this.isConstruction = isConstruction;
         this.maxSteps = limits.steps();
@@ -85,14 +93,17 @@ public final class ExecutionLimiter {
         this.maxDepth = limits.depth();
     }
 
-    /** Creates a limiter for a query, a preview, or other contract execution outside a block. */
+    /** Creates a limiter for contract execution outside a ledger, with the prices of the newest protocol. */
     public static ExecutionLimiter forQuery() {
         return new ExecutionLimiter(ExecutionLimits.MAX);
     }
 
-    /** Creates a limiter for static initialisers and a contract's constructor, whose objects outlive the limiter. */
+    /**
+     * Creates a limiter for static initialisers and a contract's constructor, whose objects outlive the limiter. It has the prices
+     * of the first protocol, since released code must load for ever.
+     */
     public static ExecutionLimiter forConstruction() {
-        return new ExecutionLimiter(ExecutionLimits.MAX, true);
+        return new ExecutionLimiter(ExecutionLimits.MAX, /* chargesGrowth= */ false, /* isConstruction= */ true);
     }
 
     /**
@@ -261,6 +272,29 @@ public final class ExecutionLimiter {
         scan(bytes);
     }
 
+    /** Returns the bytes that have been charged as allocated. */
+    public long allocated() {
+        return limits.bytes() - bytesLeft;
+    }
+
+    /** Returns whether members also pay for the memory that their charge does not cover, as they do from protocol 3. */
+    public boolean chargesGrowth() {
+        return chargesGrowth;
+    }
+
+    /**
+     * Charges for what an operation has taken beyond the allocation that it has paid for.
+     *
+     * @param mark the value of {@link #allocated} before the operation
+     * @param written the characters or bytes that it has written, which cost steps
+     * @param memory the bytes that it has taken, including headers and spare capacity
+     */
+    public void topUp(long mark, long written, long memory) {
+        long paid = allocated() - mark;
+        bytesLeft -= Math.max(memory - Math.max(written, paid), 0);
+        allocate(written - paid);
+    }
+
     /** Returns a value's shallow size in bytes; see {@link Sizes}. */
     public long shallowSize(Object value) {
         return Sizes.shallow(value);
@@ -341,8 +375,14 @@ public final class ExecutionLimiter {
 
     /** Aborts the call for a number that is too large, and returns the error to throw. */
     public ExecutionLimitError tooManyDigits() {
-        return abort(
+        return exceeded(
+                CallLimit.NUMBER_TOO_LARGE,
                 "needs a number with more than 1,000 digits, or a scale beyond that; round it, or check the input");
+    }
+
+    /** Like {@link #unsupported}, for a limit that the receipt names. */
+    public ExecutionLimitError exceeded(CallLimit limit, String reason) {
+        return abortCause == null ? abort(reason).causedBy(limit.cause(reason)) : abort(reason);
     }
 
     /** Returns the buffer for what contract code logs. */

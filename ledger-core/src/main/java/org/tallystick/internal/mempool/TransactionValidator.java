@@ -21,6 +21,7 @@ import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.CallWatchdog;
 import org.tallystick.internal.execution.ContractSet;
+import org.tallystick.internal.execution.ResourceMeter;
 import org.tallystick.internal.limiter.CallTimer;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.limiter.ExecutionLimits;
@@ -204,8 +205,8 @@ public final class TransactionValidator {
         return Optional.empty();
     }
 
-    private static ExecutionLimiter limiterFor(Bytes call) {
-        return new ExecutionLimiter(ExecutionLimits.forDecoding(call.size()));
+    private ExecutionLimiter limiterFor(Bytes call) {
+        return ResourceMeter.newLimiter(ExecutionLimits.forDecoding(call.size()), activeParameters.get());
     }
 
     /** Returns whether the transaction is for this chain and within the size limit of the given parameters. */

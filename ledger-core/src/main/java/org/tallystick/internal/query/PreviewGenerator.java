@@ -27,8 +27,9 @@ import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.CallSimulator;
 import org.tallystick.internal.execution.ContractSet;
+import org.tallystick.internal.execution.ResourceMeter;
 import org.tallystick.internal.health.ApprovalThresholds;
-import org.tallystick.internal.limiter.ExecutionLimiter;
+import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.internal.schema.LabelRenderer;
 import org.tallystick.internal.schema.Units;
 import org.tallystick.internal.state.HashedKey;
@@ -118,7 +119,9 @@ final class PreviewGenerator {
 
     private Optional<ContractRevert> rejectionOf(ContractId id, Bytes call) {
         try {
-            ExecutionLimiter.forQuery()
+            ResourceMeter.newLimiter(
+                            ExecutionLimits.MAX,
+                            view.head().epochInfo().config().parameters())
                     .run(() -> contracts.find(id).orElseThrow().decode(call));
             return Optional.empty();
         } catch (ContractRevert e) {

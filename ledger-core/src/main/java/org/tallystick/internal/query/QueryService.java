@@ -35,6 +35,7 @@ import org.tallystick.internal.chain.KeyHistoryReader;
 import org.tallystick.internal.chain.ProofGenerator;
 import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.execution.AccountValidator;
+import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.ContractStateReader;
@@ -57,6 +58,7 @@ import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Outcome;
+import org.tallystick.model.Parameters;
 import org.tallystick.model.Receipt;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.StorageException;
@@ -161,12 +163,7 @@ public final class QueryService {
     private QueryResult queryHead(Optional<AccountId> reader, ContractId id, Bytes request) {
         try (ChainView view = chain.view()) {
             return runQuery(
-                    contracts.reading(view.head()),
-                    reader,
-                    id,
-                    request,
-                    view::state,
-                    view.head().ref());
+                    view.head(), reader, id, request, view::state, view.head().ref());
         }
     }
 
@@ -183,8 +180,7 @@ public final class QueryService {
                 contractQueries,
                 () -> asOf(
                         height,
-                        (state, at) ->
-                                runQuery(contracts.reading(chain.head()), Optional.empty(), id, request, state, at),
+                        (state, at) -> runQuery(chain.head(), Optional.empty(), id, request, state, at),
                         QueryResult.NotFinalYet::new,
                         QueryResult.Pruned::new));
     }
@@ -241,8 +237,11 @@ public final class QueryService {
         });
     }
 
-    private static QueryResult runQuery(
-            ContractSet all, Optional<AccountId> reader, ContractId id, Bytes request, StateReads state, BlockRef at) {
+    /** Runs a query with the contracts and prices that follow {@code head}. */
+    private QueryResult runQuery(
+            BlockState head, Optional<AccountId> reader, ContractId id, Bytes request, StateReads state, BlockRef at) {
+        ContractSet all = contracts.reading(head);
+        Parameters parameters = head.epochInfo().config().parameters();
         Contract<?> contract = all.find(id).orElse(null);
         if (contract == null) {
             return new QueryResult.Reverted(
@@ -252,7 +251,7 @@ public final class QueryService {
         }
         StateReader nodeReads = new ContractStateReader(all, id, state::get).withReader(reader);
         try {
-            return new QueryResult.Answer(all.query(contract, request, nodeReads), at);
+            return new QueryResult.Answer(all.query(contract, request, nodeReads, parameters), at);
         } catch (ContractRevert e) {
             return new QueryResult.Reverted(
                     e.code(), e.getMessage(), e.contract().map(by -> new Outcome.Reverted(by, e.code(), e.values())));

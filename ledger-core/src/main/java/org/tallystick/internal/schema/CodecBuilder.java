@@ -20,6 +20,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.TimeFields;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.limiter.Sizes;
+import org.tallystick.internal.text.CallLimit;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -177,7 +178,7 @@ final class CodecBuilder {
 
     private static Bytes requireNotAboveDefault(Bytes value, String what, int max) {
         if (max == FieldType.MAX_LENGTH && value.size() > max) {
-            throw new IllegalArgumentException(what + " has " + value.size() + " bytes, at most " + max
+            throw CallLimit.FIELD_TOO_LARGE.exceeded(what + " has " + value.size() + " bytes, at most " + max
                     + ", the default and highest limit of @MaxBytes; split the content, or store only its hash");
         }
         return value;
@@ -185,7 +186,7 @@ final class CodecBuilder {
 
     static IllegalArgumentException tooManyItems(String what, int size, int max) {
         String advice = max == FieldType.MAX_LENGTH ? ", the default and highest limit of @MaxItems; use a table" : "";
-        return new IllegalArgumentException(what + " has " + size + " items, at most " + max + advice);
+        return CallLimit.FIELD_TOO_LARGE.exceeded(what + " has " + size + " items, at most " + max + advice);
     }
 
     /** Writes the 16 bytes of RFC 9562. Flipping the sign bit cancels the flip by {@code i64}. */

@@ -70,7 +70,8 @@ public final class RevertText {
     /** Returns the message of a revert, as one line that is safe to print; empty if its values are not a message. */
     public static Optional<String> decode(String code, byte[] values) {
         if (values.length == 0) {
-            return Optional.ofNullable(OF_LIBRARY.get(code));
+            return Optional.ofNullable(OF_LIBRARY.get(code))
+                    .or(() -> CallLimit.withCode(code).map(CallLimit::message));
         }
         String text = new String(values, 1, values.length - 1, StandardCharsets.UTF_8);
         return Arrays.equals(encode(text), values) ? Optional.of(TextEscaper.escape(text, false)) : Optional.empty();

@@ -44,7 +44,7 @@ public final class RevertTracer {
         RevertTracer tracer = current();
         if (tracer != null) {
             Throwable origin = replaced;
-            while (origin.getCause() != null) {
+            while (origin.getCause() != null && origin.getCause().getStackTrace().length > 0) {
                 origin = origin.getCause();
             }
             revert.setStackTrace(origin.getStackTrace());

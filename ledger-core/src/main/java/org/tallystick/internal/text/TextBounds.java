@@ -31,14 +31,28 @@ public final class TextBounds {
 
     /** Rejects a string that is not 1 to {@code max} printable ASCII characters. */
     public static void requireAscii(String text, int max, String what) {
+        if (!isAscii(text, max)) {
+            throw new IllegalArgumentException(notAscii(text, max, what));
+        }
+    }
+
+    /** Like {@link #requireAscii(String, int, String)}, for a string whose bounds are a limit of a call. */
+    public static void requireAscii(String text, int max, String what, CallLimit limit) {
+        if (!isAscii(text, max)) {
+            throw limit.exceeded(notAscii(text, max, what));
+        }
+    }
+
+    private static boolean isAscii(String text, int max) {
         boolean printable = true;
         for (int i = 0; printable && i < text.length(); i++) {
             printable = text.charAt(i) >= 0x20 && text.charAt(i) < 0x7F;
         }
-        if (text.isEmpty() || text.length() > max || !printable) {
-            throw new IllegalArgumentException(
-                    what + " has 1 to " + max + " printable ASCII characters: " + quoted(text, max));
-        }
+        return !text.isEmpty() && text.length() <= max && printable;
+    }
+
+    private static String notAscii(String text, int max, String what) {
+        return what + " has 1 to " + max + " printable ASCII characters: " + quoted(text, max);
     }
 
     /** Returns the start of a rejected text for an error message, quoted so that it cannot spoof program output. */

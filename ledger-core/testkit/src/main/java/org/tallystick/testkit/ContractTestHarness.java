@@ -44,6 +44,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.chain.GenesisState;
 import org.tallystick.internal.state.StateKey;
+import org.tallystick.internal.text.CallLimit;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
@@ -469,10 +470,16 @@ public final class ContractTestHarness {
                 contracts.codecOf(reverted.contract()).filter(own -> own.defines(reverted.code()));
         ContractRevert revert = codec.isPresent()
                 ? new ContractRevert(decoded(() -> codec.get().reason(reverted)))
-                : ContractRevert.withLocalMessage(
-                        reverted.code(), reverted.message().orElse(message));
+                : ContractRevert.withLocalMessage(reverted.code(), messageOf(reverted, message));
         revert = revert.from(reverted.contract()).through(reverted.path());
         return reverted.call().isPresent() ? revert.inCall(reverted.call().getAsInt()) : revert;
+    }
+
+    /** Returns the message that clients get, or for a limit that of the exception, which also has the field and its size. */
+    private static String messageOf(Outcome.Reverted reverted, String local) {
+        boolean isLimit = reverted.values().size() == 0
+                && CallLimit.withCode(reverted.code()).isPresent();
+        return isLimit ? local : reverted.message().orElse(local);
     }
 
     /** Creates a signed statement for a contract that accepts it. */

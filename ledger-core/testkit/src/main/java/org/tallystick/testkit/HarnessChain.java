@@ -30,6 +30,7 @@ import org.tallystick.internal.execution.TreeChanges;
 import org.tallystick.internal.fees.FeeQuoter;
 import org.tallystick.internal.limiter.ExecutionLimitError;
 import org.tallystick.internal.limiter.ExecutionLimiter;
+import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.internal.mempool.TransactionValidator;
 import org.tallystick.internal.merkle.MerkleFrontier;
 import org.tallystick.internal.policy.LedgerPolicies;
@@ -213,7 +214,7 @@ final class HarnessChain {
         RevertTracer tracer = new RevertTracer();
         var violation = knownSteps.isEmpty()
                 ? tracer.run(() -> execution.add(transaction))
-                : ExecutionLimiter.forQuery().run(() -> execution.add(transaction, knownSteps));
+                : newLimiter().run(() -> execution.add(transaction, knownSteps));
         return new HarnessRun(
                 violation,
                 execution.finish(),
@@ -300,12 +301,17 @@ final class HarnessChain {
     private Bytes query(ContractSet queried, ContractId contract, Bytes request, Optional<AccountId> account)
             throws ContractRevert {
         ContractStateReader reader = new ContractStateReader(queried, contract, state::get).withReader(account);
-        return withExecutionLimit(() -> queried.query(queried.find(contract).orElseThrow(), request, reader));
+        return withExecutionLimit(
+                () -> queried.query(queried.find(contract).orElseThrow(), request, reader, config.parameters()));
     }
 
-    private static <T> T withExecutionLimit(ExecutionLimiter.Work<T, ContractRevert> work) throws ContractRevert {
+    private ExecutionLimiter newLimiter() {
+        return ResourceMeter.newLimiter(ExecutionLimits.MAX, config.parameters());
+    }
+
+    private <T> T withExecutionLimit(ExecutionLimiter.Work<T, ContractRevert> work) throws ContractRevert {
         try {
-            return new RevertTracer().run(() -> ExecutionLimiter.forQuery().run(work));
+            return new RevertTracer().run(() -> newLimiter().run(work));
         } catch (ExecutionLimitError stop) {
             throw HarnessTraces.failure(
                     "on the ledger this fails with out-of-resources: " + stop.getMessage(), Optional.of(stop));

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.api.CallBatch;
+import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.Contract;
@@ -70,6 +71,14 @@ class ContractTestHarnessTest {
                     }
                 }
                 case "bad reason" -> throw new ContractRevert("", "no");
+                case "large event" -> context.emit("e", Bytes.copyOf(new byte[4_097]));
+                case "event name" -> context.emit("e".repeat(65), Bytes.EMPTY);
+                case "empty key" -> context.delete(Bytes.EMPTY);
+                case "long field" -> new CanonicalWriter(0).text("x".repeat(65_536));
+                case "groups" ->
+                    call.replaceAll("(".repeat(17) + ")".repeat(17), "").chars().forEach(any -> {});
+                case "repetitions" ->
+                    call.replaceAll("(a{1000}){1000}", "").chars().forEach(any -> {});
                 case "loop" -> loop();
                 case "recursion" -> execute(call, context);
                 case "memory" -> context.put(Bytes.utf8("k"), Bytes.copyOf(new byte[Integer.MAX_VALUE - 8]));
@@ -146,10 +155,7 @@ class ContractTestHarnessTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "long answer|a result has at most 4096 bytes, not 5000",
                 "no answer|EXCEPTION",
-                "bad reason|EXCEPTION",
-                "many events|at most 64 events",
                 "many writes|OUT_OF_RESOURCES",
                 "loop|steps (ContractTestHarnessTest.java:",
                 "recursion|calls (ContractTestHarnessTest.java:",
@@ -159,6 +165,28 @@ class ContractTestHarnessTest {
         assertThatIllegalStateException()
                 .isThrownBy(() -> harness.call(SENDER, Bytes.utf8(call)))
                 .withMessageContaining(reason);
+        assertThat(harness.state()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "long answer|result-too-large|a result has at most 4096 bytes, not 5000",
+                "bad reason|invalid-revert-code|1 to 64 printable ASCII characters",
+                "many events|too-many-events|at most 64 events",
+                "large event|event-too-large|at most 4096 bytes of data, not 4097",
+                "event name|invalid-event-name|1 to 64 printable ASCII characters",
+                "empty key|invalid-key-size|1 to 256 bytes, not 0",
+                "long field|field-too-large|65535",
+                "groups|pattern-too-large|at most 16 groups",
+                "repetitions|pattern-too-large|too many repetitions"
+            })
+    void aCallThatExceedsALimitRevertsWithItsName(String call, String code, String details) {
+        assertThatExceptionOfType(ContractRevert.class)
+                .isThrownBy(() -> harness.call(SENDER, Bytes.utf8(call)))
+                .withMessageContaining(details)
+                .satisfies(revert -> assertThat(revert.code()).isEqualTo(code));
         assertThat(harness.state()).isEmpty();
     }
 

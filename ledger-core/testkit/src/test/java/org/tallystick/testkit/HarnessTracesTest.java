@@ -175,7 +175,7 @@ class HarnessTracesTest {
     void whatTheLibraryThrowsStartsAtTheLineThatCalledIt() throws IOException {
         assertThat(marksOf(ContractRevert.class, () -> harness.call(alice, new Shop.Buy("role"))))
                 .containsExactly("role");
-        assertThat(marksOf(IllegalStateException.class, () -> harness.call(alice, new Shop.Buy("table"))))
+        assertThat(marksOf(ContractRevert.class, () -> harness.call(alice, new Shop.Buy("table"))))
                 .containsExactly("table");
     }
 

@@ -24,7 +24,8 @@ public final class Quirks extends RecordContract {
         CODE_OF_A_RECORD,
         REASON,
         THROW,
-        SPIN
+        SPIN,
+        MANY_EVENTS
     }
 
     public record Run(Quirk quirk, @MaxBytes(2_000) String text) implements Call<Optional<String>> {}
@@ -39,7 +40,9 @@ public final class Quirks extends RecordContract {
     public Quirks() {
         super("quirks", 1);
         call(Run.class, (run, context) -> {
-            context.emit(new Ran(run.text()));
+            for (int i = 0; i < (run.quirk() == Quirk.MANY_EVENTS ? 65 : 1); i++) {
+                context.emit(new Ran(run.text()));
+            }
             return behave(run.quirk(), run.text());
         });
         query(Ask.class, (ask, state) -> behave(ask.quirk(), ask.text()));
@@ -48,7 +51,7 @@ public final class Quirks extends RecordContract {
     @SuppressWarnings("NullOptional") // a contract's mistake
     private static Optional<String> behave(Quirk quirk, String text) throws ContractRevert {
         return switch (quirk) {
-            case ECHO -> Optional.of(text);
+            case ECHO, MANY_EVENTS -> Optional.of(text);
             case NOTHING -> Optional.empty();
             case NULL -> null;
             case LONG_RESULT -> Optional.of(repeated(text));

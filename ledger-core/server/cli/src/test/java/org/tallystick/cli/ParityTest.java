@@ -34,6 +34,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.internal.text.CallLimit;
 import org.tallystick.model.AccountId;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
@@ -90,6 +91,10 @@ class ParityTest {
 
         static Seen failure(String code) {
             return new Seen(code, Optional.empty(), List.of(), OptionalInt.empty());
+        }
+
+        static Seen revert(CallLimit limit) {
+            return revert(limit.code(), limit.message());
         }
 
         static Seen revert(String code, String message) {
@@ -158,11 +163,13 @@ class ParityTest {
                         directly(Quirk.MESSAGE, "😀".repeat(400), Seen.revert(code, "😀".repeat(124) + "...")),
                         directly(Quirk.NULL_MESSAGE, "", Seen.revert(code, "null")),
                         directly(Quirk.BROKEN_MESSAGE, "", Seen.revert(code, "a?b\\u0000c")),
-                        directly(Quirk.INVALID_CODE, "", THROWS),
+                        atLimit(Quirk.INVALID_CODE, "", CallLimit.INVALID_REVERT_CODE),
                         directly(Quirk.CODE_OF_A_RECORD, "word", THROWS),
-                        directly(Quirk.REASON, "longer than the field allows", THROWS),
+                        atLimit(Quirk.REASON, "longer than the field allows", CallLimit.FIELD_TOO_LARGE),
                         Stream.of(
-                                new Case(Via.CALL, Quirk.LONG_RESULT, "x", THROWS),
+                                new Case(Via.CALL, Quirk.MANY_EVENTS, "", Seen.revert(CallLimit.TOO_MANY_EVENTS)),
+                                new Case(Via.BATCH, Quirk.MANY_EVENTS, "", Seen.revert(CallLimit.TOO_MANY_EVENTS)),
+                                new Case(Via.CALL, Quirk.LONG_RESULT, "x", Seen.revert(CallLimit.RESULT_TOO_LARGE)),
                                 new Case(Via.QUERY, Quirk.LONG_RESULT, "x", Seen.result("x".repeat(5_000), List.of())),
                                 new Case(Via.CALL, Quirk.SPIN, "", Seen.failure("OUT_OF_RESOURCES")),
                                 new Case(Via.QUERY, Quirk.SPIN, "", Seen.failure("out-of-resources"))))
@@ -175,6 +182,11 @@ class ParityTest {
 
     private static Stream<Case> directly(Quirk quirk, String text, Seen outcome) {
         return Stream.of(Via.CALL, Via.QUERY).map(via -> new Case(via, quirk, text, outcome));
+    }
+
+    /** A query has no receipt, so it fails with the exception. */
+    private static Stream<Case> atLimit(Quirk quirk, String text, CallLimit limit) {
+        return Stream.of(new Case(Via.CALL, quirk, text, Seen.revert(limit)), new Case(Via.QUERY, quirk, text, THROWS));
     }
 
     @BeforeAll
@@ -242,6 +254,8 @@ class ParityTest {
             String message = e.reason()
                     .map(reason -> "The word " + ((Quirks.Taken) reason).text() + " is taken.")
                     .orElse(e.getMessage());
+            // For a limit, it gives the message of the exception, which has more details.
+            message = CallLimit.withCode(e.code()).map(CallLimit::message).orElse(message);
             return Seen.revert(e.code(), message, e.call());
         } catch (IllegalArgumentException | IllegalStateException e) {
             return Stream.of("OUT_OF_RESOURCES", "out-of-resources")

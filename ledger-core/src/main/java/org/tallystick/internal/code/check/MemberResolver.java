@@ -60,6 +60,18 @@ public final class MemberResolver {
                 : Charge.NONE;
     }
 
+    /** Returns the memory that a call takes; none for the contract's own methods and the accessors of the library's records. */
+    public Growth growth(String owner, String name, String descriptor) {
+        String member = AllowList.key(name, descriptor);
+        if (resolve(owner, member) instanceof Target.Allowed allowed) {
+            Listed listed = AllowList.types().get(allowed.declarer());
+            if (listed != null && listed.members().containsKey(member)) {
+                return Growth.of(allowed.declarer(), name, descriptor);
+            }
+        }
+        return Growth.NONE;
+    }
+
     /** Returns the class that holds the substitute of a method, constructor or constant, if it has one. */
     public Optional<String> substitute(String owner, String name, String descriptor) {
         return resolve(owner, AllowList.key(name, descriptor)) instanceof Target.Allowed allowed

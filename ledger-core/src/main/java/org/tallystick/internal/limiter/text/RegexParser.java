@@ -7,9 +7,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
+import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.limiter.text.CharClass.Case;
 import org.tallystick.internal.limiter.text.RegexProgram.Fragment;
 import org.tallystick.internal.limiter.text.RegexProgram.Operation;
+import org.tallystick.internal.text.CallLimit;
 import org.tallystick.model.SafeText;
 
 /**
@@ -180,7 +182,7 @@ final class RegexParser {
         int firstGroup = groups + 1;
         int earlierLineBreaks = lineBreaks;
         boolean captures = !text.startsWith("(?", index) || (text.startsWith("(?<", index) && isLetterAt(index + 3));
-        require(++nesting <= MAX_NESTING, "nest at most " + MAX_NESTING + " groups");
+        nest("groups");
         index++;
         Fragment body = captures ? capturingGroup() : specialGroup();
         nesting--;
@@ -312,7 +314,7 @@ final class RegexParser {
     }
 
     private CharClass bracketClass() {
-        require(++nesting <= MAX_NESTING, "nest at most " + MAX_NESTING + " classes");
+        nest("classes");
         index++;
         boolean isNegated = accept("^");
         List<CharClass> members = new ArrayList<>();
@@ -469,10 +471,20 @@ final class RegexParser {
         return text.substring(start, index);
     }
 
+    private void nest(String what) {
+        if (++nesting > MAX_NESTING) {
+            throw ExecutionLimiter.current()
+                    .exceeded(CallLimit.PATTERN_TOO_LARGE, problem("nest at most " + MAX_NESTING + " " + what));
+        }
+    }
+
     private void require(boolean condition, String remedy) {
         if (!condition) {
-            throw Metering.unsupported(
-                    "has the malformed or unsupported regular expression " + SafeText.line(source, 40) + "; " + remedy);
+            throw Metering.unsupported(problem(remedy));
         }
+    }
+
+    private String problem(String remedy) {
+        return "has the malformed or unsupported regular expression " + SafeText.line(source, 40) + "; " + remedy;
     }
 }

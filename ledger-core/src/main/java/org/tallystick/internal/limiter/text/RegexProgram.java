@@ -3,6 +3,8 @@ package org.tallystick.internal.limiter.text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.tallystick.internal.limiter.ExecutionLimiter;
+import org.tallystick.internal.text.CallLimit;
 
 /**
  * The instructions of a regular expression, which a {@link RegexSearch} runs. A counted repetition is written out, so that the
@@ -161,7 +163,10 @@ final class RegexProgram {
 
     private Instruction add(Operation operation) {
         if (instructions.size() == MAX_INSTRUCTIONS) {
-            throw Metering.unsupported("has a regular expression with too many repetitions; use * or +, and length()");
+            throw ExecutionLimiter.current()
+                    .exceeded(
+                            CallLimit.PATTERN_TOO_LARGE,
+                            "has a regular expression with too many repetitions; use * or +, and length()");
         }
         Metering.allocate(BYTES_PER_INSTRUCTION);
         Instruction instruction = new Instruction(operation);

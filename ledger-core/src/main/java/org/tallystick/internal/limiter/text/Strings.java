@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.limiter.Sizes;
 
 /** Substitutes for methods of {@link String} and {@link StringBuilder}. All locales on the allow list have the root's rules. */
@@ -61,7 +62,10 @@ public final class Strings {
     /** Returns a part of a text, and charges for it. */
     static String part(CharSequence text, int from, int to) {
         String part = text.subSequence(from, to).toString();
-        Metering.allocate(BYTES_PER_STRING + part.length());
+        ExecutionLimiter limiter = ExecutionLimiter.current();
+        long mark = limiter.allocated();
+        limiter.allocate(BYTES_PER_STRING + part.length());
+        GrowthPrices.created(part, limiter, mark);
         return part;
     }
 

@@ -32,6 +32,7 @@ import org.tallystick.contract.StateValue;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.code.check.AllowList.Listed;
 import org.tallystick.internal.code.check.MemberResolver.Target;
+import org.tallystick.internal.contract.ProtocolRule;
 import org.tallystick.internal.limiter.LibraryClasses;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -209,7 +210,7 @@ class AllowListTest {
      * library's records, to which deployed code links even if they are experimental.
      */
     @ParameterizedTest
-    @CsvSource({"2, f5882ff91c67", "3, 32410259d298"})
+    @CsvSource({"2, f5882ff91c67", "3, f201f5dde4d3"})
     void theListChangesOnlyWithTheProtocol(int protocol, String digest) throws IOException {
         Map<String, Listed> records = new HashMap<>();
         for (String name : LibraryClasses.internalNames()) {
@@ -233,6 +234,9 @@ class AllowListTest {
                                             rule.substitute())
                                     .toString()));
                 }));
+        if (protocol >= ProtocolRule.CHARGED_GROWTH.since()) {
+            ListedMember.all().forEach(member -> lines.add(member + " " + member.growth()));
+        }
 
         assertThat(Sha256.hash(Bytes.utf8(lines.toString())).toHex().substring(0, 12))
                 .as("the digest of the allow list; see 'Add a member to the list' in contract-code.md")

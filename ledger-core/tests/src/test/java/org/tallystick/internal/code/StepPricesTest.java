@@ -39,6 +39,8 @@ class StepPricesTest {
                 static final String LONG = "a".repeat(40000);
                 static final List<LogContract.NewEntry> ENTRIES =
                         List.of(new LogContract.NewEntry(Content.of(LONG), Optional.empty(), Optional.empty()));
+                static final String WIDE = "\\u20ac".repeat(40000);
+                record Named(String name) {}
                 static final List<String> KEYS = List.of(LONG + 1, LONG + 2, LONG + 3);
                 static final SortedSet<String> CONSTANT = Collections.unmodifiableSortedSet(new TreeSet<>(KEYS));
                 static <M extends Map<String, Integer>> M filled(M map) {
@@ -89,6 +91,11 @@ class StepPricesTest {
                         case "checkBatch" -> new LogContract.AppendAll(
                                 "a", ENTRIES, Bytes.copyOf(new byte[16]), Optional.empty());
                         case "parseDecimal" -> Decimal.parse("1");
+                        case "concatenation" -> WIDE + name;
+                        case "recordText" -> new Named(WIDE).toString();
+                        case "methodReference" -> Stream.of(Hash.ZERO).map(Hash::toHex).toList();
+                        case "collectedText" -> Stream.of(WIDE).collect(Collectors.joining());
+                        case "lines" -> WIDE.lines();
                         default -> null;
                     };
                 }
@@ -98,9 +105,27 @@ class StepPricesTest {
             LoadedCode.load(Compiled.of(SOURCE).code("Priced"));
 
     private static long stepsOf(String name) throws Exception {
+        return limiterAfter(name).steps();
+    }
+
+    private static ExecutionLimiter limiterAfter(String name) throws Exception {
         ExecutionLimiter limiter = ExecutionLimiter.forQuery();
         limiter.run(() -> PRICED.query(Bytes.utf8("Ask\0" + name + "\0"), key -> Optional.empty()));
-        return limiter.steps();
+        return limiter;
+    }
+
+    /** {@code GrowthTest} covers the direct calls of allowed members. */
+    @ParameterizedTest
+    @CsvSource({
+        "concatenation, 80000",
+        "recordText, 80000",
+        "collectedText, 80000",
+        "lines, 80000",
+        "methodReference, 104"
+    })
+    void createdTextCountsTowardsTheMemoryLimit(String name, long minBytes) throws Exception {
+        assertThat(limiterAfter(name).allocated() - limiterAfter("nothing").allocated())
+                .isGreaterThanOrEqualTo(minBytes);
     }
 
     @ParameterizedTest

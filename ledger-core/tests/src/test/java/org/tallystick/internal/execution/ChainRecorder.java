@@ -54,6 +54,12 @@ final class ChainRecorder {
         replay.execute("genesis " + base64(GenesisCodec.encode(genesis)));
     }
 
+    /** Replays a transcript, so that a test can continue its chain. */
+    ChainRecorder(List<String> recorded) {
+        recorded.stream().filter(line -> !line.startsWith(ChainReplay.RESULT)).forEach(replay::execute);
+        now = Instant.ofEpochMilli(head().header().timestamp()).plusSeconds(1);
+    }
+
     static MockSigner key(int number) {
         return MockSigner.numbered(number);
     }
@@ -68,9 +74,13 @@ final class ChainRecorder {
 
     /** Starts a transaction with the sender's next sequence number in lane 0, and the maximum resource limit. */
     Transaction.Builder body(int sender, Call<?> call) {
+        return body(sender, call, codec(call.getClass()));
+    }
+
+    /** Like {@link #body(int, Call)}, for a contract that the chain runs from its own copy of the classes. */
+    Transaction.Builder body(int sender, Call<?> call, ContractCodec codec) {
         AccountId account = account(sender);
         long sequence = sequencesInBlock.getOrDefault(account, AccountValidator.nextSequence(head(), account, 0));
-        ContractCodec codec = codec(call.getClass());
         return Transaction.builder(chainId(), account)
                 .laneAndSequence(0, sequence)
                 .validUntil(now.plusSeconds(60))

@@ -15,8 +15,10 @@ import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.chain.GenesisState;
+import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.codec.GenesisJson;
 import org.tallystick.internal.codec.ReceiptCodec;
 import org.tallystick.internal.mempool.Mempool;
 import org.tallystick.internal.mempool.MempoolLimits;
@@ -42,6 +44,7 @@ import org.tallystick.testkit.node.SequencerEngine;
  *
  * <pre>
  * genesis BASE64             the encoded genesis
+ * genesis-file BASE64        instead, its JSON, which includes the contracts' classes
  * block TIMESTAMP PROPOSER   starts a block; the proposer is an index into the active validators
  * transaction BASE64         offers a transaction to a mempool at the parent's state, and to the block
  * commit                     ends the block
@@ -70,6 +73,7 @@ final class ChainReplay {
         try {
             switch (words[0]) {
                 case "genesis" -> start(GenesisCodec.decode(decode(words[1])));
+                case "genesis-file" -> start(GenesisJson.parse(decode(words[1]).toArray()));
                 case "block" -> startBlock(Long.parseLong(words[1]), Integer.parseInt(words[2]));
                 case "transaction" -> add(EncodedTransaction.decode(decode(words[1])));
                 case "commit" -> commit();
@@ -90,8 +94,9 @@ final class ChainReplay {
         genesis = first;
         List<Contract<?>> natives = new ArrayList<>(BuiltInContracts.of(genesis, new SequencerEngine()));
         natives.add(new ProbeContract());
-        LoadedVersions noCode = new LoadedVersions(genesis, (name, version, code, approvers) -> false, code -> null);
-        contracts = new ContractResolver(genesis, natives, noCode, new MockVerifier());
+        LoadedVersions loaded =
+                new LoadedVersions(genesis, (name, version, code, approvers) -> false, LoadedCode::load);
+        contracts = new ContractResolver(genesis, natives, loaded, new MockVerifier());
         payers = new PayerResolver(
                 () -> contracts.reading(head), () -> head.epochInfo().config().parameters(), genesis);
 
