@@ -219,7 +219,8 @@ class GatewayApiTest extends GatewayFixture {
         assertThat(outcome(post("/v1/checks", signed("Withdraw", Map.of("order", 7), FOUNDATION))))
                 .isEqualTo("422 BAD_SIGNATURE");
 
-        Object inItsPlace = signed("Withdraw", Map.of("order", 8), FAMILY);
+        Object sameLane = Map.of("sender", Town.id(FAMILY).toString(), "lane", 0, "call", Map.of("order", 8));
+        Object inItsPlace = signed(described(post("/v1/contracts/grants/calls/Withdraw", sameLane)), FAMILY);
         assertThat(outcome(post("/v1/transactions", inItsPlace))).isEqualTo("200");
         assertThat(outcome(post("/v1/checks", checked))).isEqualTo("422 SEQUENCE_USED");
         assertThat(get("/metrics").body()).contains("tallystick_transactions_total 1\n", "SEQUENCE_USED");
