@@ -89,6 +89,22 @@ class AttachmentMirrorIT {
     }
 
     @Test
+    void anAttachmentThatTheBackupDoesNotNameGetsAGracePeriod() throws IOException {
+        node.openWithMirror();
+        node.defineClass(30, 0);
+        node.deposit("Saartje");
+        node.backUp();
+        Hash later = node.deposit("Daan");
+        node.loseAndRestore();
+        node.clockError = Duration.ofHours(2);
+
+        node.openWithMirror(lossCodeIn(catchThrowable(node::openWithMirror).getMessage()));
+
+        assertThat(node.awaitFinding("does not name 1")).contains("restore a later backup");
+        assertThat(filesOf(later, node.mirror)).hasSize(1);
+    }
+
+    @Test
     void aReadWithoutACopySaysSoAndTheMirrorCanBeSetAfterwards() throws IOException {
         node.openWithMirror();
         node.defineClass(30, 0);
