@@ -66,6 +66,11 @@ final class ClientGroup implements AutoCloseable {
         watch(client, new LogWatch(client));
     }
 
+    /** Returns when a new client has made its {@linkplain WriteWorkload#writeFromBlockingCallbacks writes}. */
+    void blockCallbacks(String name, LedgerClient ledger) {
+        new WriteWorkload(client(name, ledger, Optional.empty())).writeFromBlockingCallbacks();
+    }
+
     void repeat(SoakClient client, Duration period, Runnable step) {
         PacedTask.Action unlessFinished = () -> {
             if (!isFinished) {

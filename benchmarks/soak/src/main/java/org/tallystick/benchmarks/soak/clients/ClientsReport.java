@@ -58,8 +58,7 @@ final class ClientsReport {
                     SoakNetwork.label(bug), all.stream().filter(bug::isFoundBy).count());
         }
         Map<String, Map<String, Long>> injected = checker.outcomes(HistoryChecker.NEMESIS::equals);
-        Stream.concat(Stream.of(Nemesis.NodeFault.values()).map(SoakNetwork::label), Stream.of(Nemesis.KILL_CLIENTS))
-                .forEach(fault -> faults.put(fault, successes(injected, fault)));
+        Nemesis.faults().forEach(fault -> faults.put(fault, successes(injected, fault)));
         for (LyingGateway.GatewayLie lie : LyingGateway.GatewayLie.values()) {
             faults.put(SoakNetwork.label(lie), lies.getOrDefault(lie, 0L));
         }

@@ -37,7 +37,8 @@ import picocli.CommandLine;
         sortOptions = false,
         description = {
             "Checks the guarantees of embedded and remote clients under faults.",
-            "Records a history on four pruning nodes, with partitions, pauses, killed nodes and clients, and a lying gateway."
+            "Records a history on four pruning nodes, with partitions, pauses, clock jumps, killed nodes and clients,"
+                    + " blocking callbacks and a lying gateway."
                     + " The checker must find no violation, except those of the clients with seeded bugs."
         })
 public final class ClientsSoak implements Callable<Integer> {

@@ -21,8 +21,10 @@ final class KilledClientsMain {
                         Stream.of(RemoteRole.values())
                                 .filter(RemoteRole::isKilled)
                                 .forEach(role -> role.start(group));
+                    case BLOCK_CALLBACKS ->
+                        group.blockCallbacks("remote-callbacks", group.connect(group.builder(network.gateways())));
                     case FINISH -> group.finish();
-                    case PING, REPORT -> {}
+                    case PING, REPORT, ADVANCE_CLOCK, CORRECT_CLOCK -> {}
                 }
             });
         }

@@ -11,11 +11,17 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.tallystick.benchmarks.soak.clients.SoakProcesses.ProcessCommand;
 import org.tallystick.benchmarks.soak.clients.checker.HistoryChecker;
 
-/** Injects one node fault at a time, each kind in turn, and kills the remote clients in the middle of every second one. */
+/**
+ * Injects one node fault at a time, each kind in turn, and kills the remote clients in the middle of every second one. The faults
+ * with lasting effects follow at the end.
+ */
 final class Nemesis {
-    static final String KILL_CLIENTS = "kill-clients";
+    private static final String KILL_CLIENTS = "kill-clients";
+    private static final String BLOCKING_CALLBACKS = "blocking-callbacks";
 
     private static final Duration CALM = Duration.ofSeconds(6);
     private static final int MIN_FAULT_MILLIS = 4_000;
@@ -36,7 +42,10 @@ final class Nemesis {
         PAUSE_ONE(1),
         SPLIT_IN_HALF(2),
         DISCONNECT_ONE(1),
-        KILL_TWO(2);
+        KILL_TWO(2),
+        CLOCK_JUMP_ONE(1),
+        /** Leaves ledger time a month ahead, where it hardly advances, so it comes last. */
+        CLOCK_JUMP_ALL(SoakNetwork.NODES);
 
         private final int nodes;
 
@@ -52,24 +61,40 @@ final class Nemesis {
         this.random = new SplittableRandom(seed);
     }
 
+    /** Returns the names of all faults in the history. */
+    static Stream<String> faults() {
+        return Stream.concat(
+                Stream.of(NodeFault.values()).map(SoakNetwork::label), Stream.of(KILL_CLIENTS, BLOCKING_CALLBACKS));
+    }
+
     /** Starts faults for a duration, but each kind at least once, and returns once the last one is over. */
     void run(Duration duration) throws IOException, InterruptedException {
         long start = System.nanoTime();
         TimeUnit.MILLISECONDS.sleep(2 * CALM.toMillis());
-        for (int round = 0;
-                round < NodeFault.values().length || System.nanoTime() - start < duration.toNanos();
-                round++) {
-            NodeFault fault = NodeFault.values()[round % NodeFault.values().length];
+        int kinds = NodeFault.CLOCK_JUMP_ALL.ordinal();
+        for (int round = 0; round < kinds || System.nanoTime() - start < duration.toNanos(); round++) {
             int first = round == 0 ? SoakNetwork.FIRST_VICTIM : random.nextInt(SoakNetwork.NODES);
-            List<Integer> nodes = IntStream.range(first, first + fault.nodes)
-                    .mapToObj(node -> node % SoakNetwork.NODES)
-                    .toList();
-            printLine(
-                    "%3d s: %s %s",
-                    TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start), SoakNetwork.label(fault), nodes);
-            inject(fault, nodes, round % 2 == 1);
-            TimeUnit.MILLISECONDS.sleep(CALM.toMillis());
+            injectAndRest(NodeFault.values()[round % kinds], first, round % 2 == 1, start);
         }
+        injectAndRest(NodeFault.CLOCK_JUMP_ALL, 0, false, start);
+        injectAndRest(NodeFault.KILL_ONE, random.nextInt(SoakNetwork.NODES), true, start);
+        // All of these writes must succeed, so they also show that clients are served after the clocks' correction.
+        printLine("%3d s: %s", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start), BLOCKING_CALLBACKS);
+        String id = recorder.invoke(BLOCKING_CALLBACKS, Map.of());
+        processes.tell(ProcessCommand.BLOCK_CALLBACKS, List.of(0, SoakProcesses.CLIENTS));
+        recorder.record("ok", id, Map.of());
+    }
+
+    private void injectAndRest(NodeFault fault, int firstNode, boolean killsClients, long start)
+            throws IOException, InterruptedException {
+        List<Integer> nodes = IntStream.range(firstNode, firstNode + fault.nodes)
+                .mapToObj(node -> node % SoakNetwork.NODES)
+                .toList();
+        printLine(
+                "%3d s: %s %s",
+                TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start), SoakNetwork.label(fault), nodes);
+        inject(fault, nodes, killsClients);
+        TimeUnit.MILLISECONDS.sleep(CALM.toMillis());
     }
 
     private void inject(NodeFault fault, List<Integer> nodes, boolean killsClients)
@@ -83,6 +108,7 @@ final class Nemesis {
             case DISCONNECT_ONE -> links.partition(Set.copyOf(nodes), true);
             case PAUSE_ONE -> processes.signal(nodes.get(0), "STOP");
             case KILL_ONE, KILL_TWO -> killed.addAll(nodes);
+            case CLOCK_JUMP_ONE, CLOCK_JUMP_ALL -> processes.tell(ProcessCommand.ADVANCE_CLOCK, nodes);
         }
         killed.forEach(processes::kill);
         TimeUnit.MILLISECONDS.sleep(millis / 2);
@@ -94,13 +120,15 @@ final class Nemesis {
         links.heal();
         if (fault == NodeFault.PAUSE_ONE) {
             processes.signal(nodes.get(0), "CONT");
+        } else if (fault == NodeFault.CLOCK_JUMP_ONE || fault == NodeFault.CLOCK_JUMP_ALL) {
+            processes.tell(ProcessCommand.CORRECT_CLOCK, nodes);
         }
         killed.forEach(processes::spawn);
         if (killsClients) {
             processes.spawn(SoakProcesses.CLIENTS);
         }
-        processes.tell(SoakProcesses.ProcessCommand.START, killed);
-        processes.tell(SoakProcesses.ProcessCommand.START, killsClients ? List.of(SoakProcesses.CLIENTS) : List.of());
+        processes.tell(ProcessCommand.START, killed);
+        processes.tell(ProcessCommand.START, killsClients ? List.of(SoakProcesses.CLIENTS) : List.of());
         operations.forEach(id -> recorder.record("ok", id, Map.of()));
     }
 }

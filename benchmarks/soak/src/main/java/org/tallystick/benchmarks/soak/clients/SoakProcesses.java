@@ -34,6 +34,9 @@ final class SoakProcesses implements AutoCloseable {
     enum ProcessCommand {
         PING,
         START,
+        ADVANCE_CLOCK,
+        CORRECT_CLOCK,
+        BLOCK_CALLBACKS,
         FINISH,
         REPORT
     }

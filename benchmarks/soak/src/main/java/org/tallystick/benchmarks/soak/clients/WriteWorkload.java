@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.KeyValueStore;
@@ -25,6 +26,9 @@ final class WriteWorkload {
     static final Duration PERIOD = Duration.ofMillis(400);
 
     private static final int MAX_BURST = 8;
+
+    /** Twice as many as a ledger has threads for. */
+    private static final int BLOCKING_CALLBACKS = 2_000;
 
     /** One in this many acknowledged writes stays in the outbox, as if the application's own commit had failed. */
     private static final int LOST_ACKNOWLEDGEMENT_ODDS = 8;
@@ -80,6 +84,25 @@ final class WriteWorkload {
 
     void callOnce() {
         send(new PlannedWrite("call", "", client.recorder().nextId(), false)).join();
+    }
+
+    /** Appends at once, and waits for a put in the callback of each append. Reports an error unless all succeed. */
+    void writeFromBlockingCallbacks() {
+        List<CompletableFuture<Boolean>> writes = Stream.generate(() -> sendInOrder("append", "")
+                        .thenApply(isAppended -> isAppended
+                                && sendInOrder("put", SoakNetwork.randomKeyOf(client.name()))
+                                        .join()))
+                .limit(BLOCKING_CALLBACKS)
+                .toList();
+        long failed = writes.stream().filter(write -> !write.join()).count();
+        if (failed > 0) {
+            client.recorder().reportError(failed + " writes with blocking callbacks have not succeeded");
+        }
+    }
+
+    /** Under a lock, so that the history has the order in which the threads wrote. */
+    private synchronized CompletableFuture<Boolean> sendInOrder(String function, String key) {
+        return send(new PlannedWrite(function, key, client.recorder().nextId(), false));
     }
 
     private PlannedWrite plan(Random random) {
