@@ -27,6 +27,11 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- Maven selects the nearest version. Declared here, ours is as near as that of a library such as Kafka Streams. -->
+      <groupId>org.rocksdb</groupId>
+      <artifactId>rocksdbjni</artifactId>
+    </dependency>
+    <dependency>
       <!-- The CLI's commands run in the node's process. The application chooses its extensions and drivers itself. -->
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick-cli</artifactId>

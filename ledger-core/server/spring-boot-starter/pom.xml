@@ -34,6 +34,11 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- Maven selects the nearest version. Declared here, ours is as near as that of a library such as Kafka Streams. -->
+      <groupId>org.rocksdb</groupId>
+      <artifactId>rocksdbjni</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick-client</artifactId>
     </dependency>

@@ -104,9 +104,13 @@ module org.tallystick.core {
     exports org.tallystick.internal.fees to
             org.tallystick.testkit;
     exports org.tallystick.internal.files to
+            org.tallystick.anchor,
             org.tallystick.ballot,
             org.tallystick.cli,
-            org.tallystick.node;
+            org.tallystick.node,
+            org.tallystick.projection,
+            org.tallystick.signers,
+            org.tallystick.storage;
     exports org.tallystick.internal.health to
             org.tallystick.cli;
     exports org.tallystick.internal.http to

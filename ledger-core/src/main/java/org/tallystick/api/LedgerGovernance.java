@@ -19,6 +19,7 @@ import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.governance.Readiness;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.internal.code.CodePackager;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
@@ -75,8 +76,8 @@ public interface LedgerGovernance {
      *     check
      */
     static List<ContractCode> codeIn(Path jar) {
-        try (InputStream in = Files.newInputStream(jar)) {
-            return CodePackager.ofJar(Bytes.wrap(in.readAllBytes()), Map.of());
+        try {
+            return CodePackager.ofJar(Bytes.wrap(InputFiles.readJar(jar)), Map.of());
         } catch (IOException e) {
             throw new IllegalArgumentException("the jar " + jar + " cannot be read: " + e, e);
         }

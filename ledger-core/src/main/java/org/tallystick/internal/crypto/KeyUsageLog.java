@@ -7,6 +7,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Map;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.model.Hash;
 import org.tallystick.support.AtomicFiles;
 import org.tallystick.support.GitIgnore;
@@ -45,7 +46,7 @@ public record KeyUsageLog(Path keyFile) {
      */
     public boolean recordUse(Hash chainId) {
         try {
-            String content = Files.readString(file(), StandardCharsets.ISO_8859_1);
+            String content = InputFiles.readText(file(), StandardCharsets.ISO_8859_1);
             if (!content.startsWith(header() + "\n") || content.contains(chainId.toHex())) {
                 return false;
             }

@@ -1,5 +1,6 @@
 package org.tallystick.internal.crypto;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import org.tallystick.internal.files.InputFiles;
 
 /** Builds TLS trust from a set of certificates, with the JDK's own providers. Stateless. */
 public final class TrustAnchors {
@@ -56,7 +58,7 @@ public final class TrustAnchors {
     }
 
     private static Collection<? extends Certificate> read(Path pemFile) throws IOException, CertificateException {
-        try (InputStream pem = Files.newInputStream(pemFile)) {
+        try (InputStream pem = new ByteArrayInputStream(InputFiles.read(pemFile))) {
             Collection<? extends Certificate> certificates = CertificateFactory.getInstance(
                             "X.509", JdkProvider.SUN.get())
                     .generateCertificates(pem);

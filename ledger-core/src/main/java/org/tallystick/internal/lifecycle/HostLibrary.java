@@ -62,6 +62,9 @@ public record HostLibrary(String name, String recommended, String minimum, List<
                     "bcutil-jdk\\w+", "org/bouncycastle/asn1/cms/ContentInfo",
                     "bcpkix-jdk\\w+", "org/bouncycastle/cert/X509CertificateHolder"));
 
+    /** For ML-DSA and the curve arithmetic of polls. */
+    public static final HostLibrary RECENT_BOUNCY_CASTLE = BOUNCY_CASTLE.atLeast("1.84");
+
     /** The generated code needs 3.25, whose base classes early versions of 4 lack. Before 3.25.5, nesting overflows the stack. */
     public static final HostLibrary PROTOBUF = new HostLibrary(
             "Protocol Buffers",
@@ -84,8 +87,7 @@ public record HostLibrary(String name, String recommended, String minimum, List<
         probes = Map.copyOf(probes);
     }
 
-    /** Returns this library with a higher minimum, for a module that needs more of it. */
-    public HostLibrary atLeast(String version) {
+    private HostLibrary atLeast(String version) {
         return new HostLibrary(name, recommended, version, gaps, probes);
     }
 

@@ -3,6 +3,7 @@ package org.tallystick.support;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ public final class GitIgnore {
     /** The name of the file with the rules. */
     public static final String FILE = ".gitignore";
 
+    private static final int MAX_BYTES = 4 << 20;
     private static final ThrottledLogger LOG = ThrottledLogger.of(GitIgnore.class);
     private static final String HEADER = "# Tallystick: private keys and ledger data";
     private static final String EVERYTHING = "*";
@@ -124,7 +126,7 @@ public final class GitIgnore {
     private static List<String> rulesIn(Path directory) throws IOException {
         Path file = directory.resolve(FILE);
         return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && Files.isReadable(file)
-                ? new String(Files.readAllBytes(file), UTF_8).lines().toList()
+                ? read(file).lines().toList()
                 : List.of();
     }
 
@@ -152,7 +154,14 @@ public final class GitIgnore {
     }
 
     private static boolean endsWithLineFeed(Path file) throws IOException {
-        return new String(Files.readAllBytes(file), UTF_8).endsWith("\n");
+        return read(file).endsWith("\n");
+    }
+
+    private static String read(Path file) throws IOException {
+        if (Files.size(file) > MAX_BYTES) {
+            throw new FileSystemException(file.toString(), null, "it exceeds the limit of 4 MiB");
+        }
+        return new String(Files.readAllBytes(file), UTF_8);
     }
 
     /** A read-only directory, such as a mounted secret, is normal outside a repository. */

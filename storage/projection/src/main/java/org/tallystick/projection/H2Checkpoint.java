@@ -17,6 +17,7 @@ import org.h2.mvstore.tx.Transaction;
 import org.h2.mvstore.tx.TransactionStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.model.SafeText;
 
 /**
@@ -105,7 +106,7 @@ final class H2Checkpoint {
     /** Whether a file ends with the recorded version. No process may have the file open. Does not modify it. */
     boolean isLastVersionOf(Path file) {
         try {
-            byte[] version = Files.readAllBytes(markerFile);
+            byte[] version = InputFiles.read(markerFile);
             try (MVStore maps =
                     new MVStore.Builder().fileName(file.toString()).readOnly().open()) {
                 return Arrays.equals(version, bytesOf(maps.getCurrentVersion()));

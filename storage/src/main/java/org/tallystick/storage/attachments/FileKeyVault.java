@@ -13,6 +13,7 @@ import org.tallystick.internal.crypto.AesGcm;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.Pbkdf2;
 import org.tallystick.internal.crypto.RandomPassphrases;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.storage.KeyVault;
 import org.tallystick.support.AtomicFiles;
@@ -66,7 +67,7 @@ public final class FileKeyVault implements KeyVault {
         if (Files.notExists(file)) { // an inaccessible file does not count as absent
             return Optional.empty();
         }
-        byte[] content = Arrays.copyOf(Files.readAllBytes(file), FILE_SIZE); // a truncated file then fails as corrupt
+        byte[] content = Arrays.copyOf(InputFiles.read(file), FILE_SIZE); // a truncated file then fails as corrupt
         AesGcm candidate = cipher == null ? keys.cipher(Arrays.copyOf(content, SALT_SIZE)) : cipher;
         byte[] root = candidate
                 .open(RECORD_NUMBER, Arrays.copyOfRange(content, SALT_SIZE, FILE_SIZE))

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.crypto.AesGcm;
 import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.support.AtomicFiles;
 import org.tallystick.support.ThrottledLogger;
@@ -42,7 +43,7 @@ record StoreMarker(Path file, Set<String> declaredLosses) {
             if (Files.notExists(file)) {
                 return Optional.empty();
             }
-            return Optional.of(TEXT.matcher(Files.readString(file, StandardCharsets.ISO_8859_1)))
+            return Optional.of(TEXT.matcher(InputFiles.readText(file, StandardCharsets.ISO_8859_1)))
                     .filter(Matcher::matches)
                     .map(text -> new Mark(text.group(1), HexFormat.fromHexDigitsToLong(text.group(2))));
         }
@@ -117,7 +118,7 @@ record StoreMarker(Path file, Set<String> declaredLosses) {
 
     /** Declaring a loss deletes the file, so the next store has a different code. */
     private void requireDeclared(String finding) throws IOException {
-        String code = Sha256.hash(Files.readAllBytes(file)).toHex().substring(0, 12);
+        String code = Sha256.hash(InputFiles.read(file)).toHex().substring(0, 12);
         if (!declaredLosses.contains(code)) {
             throw new StorageException(
                     StorageException.Kind.LOST,

@@ -204,6 +204,15 @@ class RefusedStoreTest {
         assertThat(refusal()).hasMessageContaining("0000000000000001.votes to 0000000000000002.votes");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"witness", "store/db/openings"})
+    void anOversizedMarkerIsRefusedUnread(String name) throws IOException {
+        Path file = directory.resolve(name);
+        overwrite(file, 3L << 30, 0);
+
+        assertThat(refusal()).returns(Kind.IO, StorageException::kind).hasMessageContainingAll(file.toString(), "4 MiB");
+    }
+
     @Test
     void anIntactDatabaseThatWasMovedAwayReturns() throws IOException {
         quarantineAsRelease010();

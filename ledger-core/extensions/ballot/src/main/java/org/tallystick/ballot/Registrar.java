@@ -15,6 +15,7 @@ import org.tallystick.ballot.contract.PollRecords.TermsOf;
 import org.tallystick.ballot.contract.internal.RecordJson;
 import org.tallystick.ballot.internal.relay.VoterCodes;
 import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.lifecycle.HostLibrary;
 import org.tallystick.internal.runtime.ServiceFutures;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -73,6 +74,7 @@ public final class Registrar {
      * @throws IllegalArgumentException if a code is malformed or duplicated, or there are none or too many
      */
     public static Registrar of(String poll, List<String> codes) {
+        HostLibrary.RECENT_BOUNCY_CASTLE.require();
         requireSize(codes.size());
         return ofCredentials(
                 poll,

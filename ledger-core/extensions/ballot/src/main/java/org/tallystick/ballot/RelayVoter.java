@@ -20,6 +20,7 @@ import org.tallystick.ballot.internal.record.BallotEncryptor;
 import org.tallystick.ballot.internal.record.LedgerRecord;
 import org.tallystick.ballot.internal.relay.VoterCodes;
 import org.tallystick.contract.group.Group;
+import org.tallystick.internal.lifecycle.HostLibrary;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
@@ -77,6 +78,7 @@ public final class RelayVoter {
      */
     public RelayVoter(List<URI> gateways, LightClient ledger) {
         this(gateways, new ProofFetcher(ledger));
+        HostLibrary.RECENT_BOUNCY_CASTLE.require();
     }
 
     private RelayVoter(List<URI> gateways, ProofFetcher fetcher) {

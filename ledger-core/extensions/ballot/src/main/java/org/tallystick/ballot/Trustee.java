@@ -14,6 +14,7 @@ import org.tallystick.ballot.contract.Poll;
 import org.tallystick.ballot.contract.TrusteeRecords;
 import org.tallystick.ballot.internal.trustee.NodeTrusteeLedger;
 import org.tallystick.ballot.internal.trustee.TrusteeScheduler;
+import org.tallystick.internal.lifecycle.HostLibrary;
 import org.tallystick.internal.runtime.ServiceThreads;
 import org.tallystick.model.LedgerException;
 
@@ -55,6 +56,7 @@ public final class Trustee implements LedgerService {
      * @throws IllegalArgumentException unless the interval is from 10 ms to a minute
      */
     public Trustee(Function<Ledger, AccountClient> account, Path seeds, Duration interval) {
+        HostLibrary.RECENT_BOUNCY_CASTLE.require();
         if (interval.compareTo(MIN_INTERVAL) < 0 || interval.compareTo(MAX_INTERVAL) > 0) {
             throw new IllegalArgumentException("a trustee's interval must be 10 ms to 60 s");
         }

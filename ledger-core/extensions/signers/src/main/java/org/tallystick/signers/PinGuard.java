@@ -1,6 +1,7 @@
 package org.tallystick.signers;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.model.Bytes;
 import org.tallystick.support.AtomicFiles;
 import org.tallystick.support.ThrottledLogger;
@@ -90,7 +92,7 @@ final class PinGuard {
 
     private static List<String> read(Path marker) {
         try {
-            return Files.readAllLines(marker);
+            return InputFiles.readText(marker, StandardCharsets.UTF_8).lines().toList();
         } catch (IOException e) {
             return List.of();
         }

@@ -2,6 +2,7 @@ package org.tallystick.cli;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ import org.tallystick.crypto.SecretAccess;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.RandomPassphrases;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractRef;
@@ -292,7 +294,7 @@ final class DevnetDirectory implements AutoCloseable {
     }
 
     private String passphrase() throws IOException {
-        return Files.readString(path.resolve(Setting.PASSPHRASE_FILE.preset()));
+        return InputFiles.readText(path.resolve(Setting.PASSPHRASE_FILE.preset()), StandardCharsets.UTF_8);
     }
 
     /** Writes the network, its test accounts and its launcher. */
@@ -416,7 +418,7 @@ final class DevnetDirectory implements AutoCloseable {
         }
         for (String node : nodeNames()) {
             Path file = path.resolve(node).resolve(SettingsFile.NAME);
-            String before = Files.readString(file);
+            String before = InputFiles.readText(file, StandardCharsets.UTF_8);
             Matcher addresses = LOOPBACK_ADDRESS.matcher(before);
             String after = addresses.replaceAll(address -> moved.getOrDefault(address.group(), address.group()));
             if (!after.equals(before)) {

@@ -24,6 +24,7 @@ import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.ConfigChanges;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
@@ -62,7 +63,7 @@ final class RecoverCommands {
         private Path key;
 
         RecoveryCertificate read() throws IOException, MalformedException {
-            return RecoveryCertificate.decode(Bytes.wrap(Files.readAllBytes(file)));
+            return RecoveryCertificate.decode(Bytes.wrap(InputFiles.read(file)));
         }
 
         /** Signs a recovery statement and adds the signature to the file, which must be new or for the same statement. */

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.tallystick.cli.TestnetLayout.TestnetNode;
 import org.tallystick.internal.crypto.RandomPassphrases;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.node.Setting;
 import org.tallystick.node.internal.setup.TestNetworkWriter;
 import org.tallystick.support.GitIgnore;
@@ -92,7 +93,7 @@ final class TestnetFiles {
         writePublic(AUTHORITY_FILE, authority.pem());
         for (TestnetNode node : layout.nodes()) {
             Path home = directory.resolve(node.name());
-            String password = Files.readString(home.resolve(Setting.GATEWAY_PASSWORD_FILE.preset()));
+            String password = InputFiles.readText(home.resolve(Setting.GATEWAY_PASSWORD_FILE.preset()), UTF_8);
             AtomicFileWriter.write(
                     home.resolve(TestnetLayout.KEY_STORE),
                     authority.issue(node.name(), node.host(), password.strip().toCharArray()));
@@ -130,7 +131,7 @@ final class TestnetFiles {
         String scheme = "http";
         if (layout.hasTls()) {
             scheme = "https\n    tls_config: {ca_file: " + AUTHORITY_FILE + "}";
-            writePublic("prometheus/" + AUTHORITY_FILE, Files.readString(directory.resolve(AUTHORITY_FILE)));
+            writePublic("prometheus/" + AUTHORITY_FILE, InputFiles.readText(directory.resolve(AUTHORITY_FILE), UTF_8));
         }
         String targets = eachNode(
                 "\n",
@@ -174,7 +175,7 @@ final class TestnetFiles {
         StringBuilder text = new StringBuilder("---\napiVersion: v1\nkind: " + kind + "\nmetadata: {name: " + name
                 + "}\n" + (kind.equals("Secret") ? "data" : "binaryData") + ":\n");
         for (String file : files) {
-            String content = Base64.getEncoder().encodeToString(Files.readAllBytes(folder.resolve(file)));
+            String content = Base64.getEncoder().encodeToString(InputFiles.read(folder.resolve(file)));
             text.append("  " + file + ": \"" + content + "\"\n");
         }
         return text.toString();

@@ -15,6 +15,7 @@ import org.tallystick.anchor.AnchorVerifier;
 import org.tallystick.anchor.SignedNote.VerifierKey;
 import org.tallystick.anchor.witness.WitnessTrust;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.proof.VerificationResult.Verified;
 import picocli.CommandLine.Option;
 
@@ -50,7 +51,7 @@ final class WitnessOptions {
         WitnessTrust trust = WitnessTrust.NONE;
         for (Path file : authorityFiles) {
             try {
-                trust = trust.withAuthorities(Files.readString(file, StandardCharsets.ISO_8859_1));
+                trust = trust.withAuthorities(InputFiles.readText(file, StandardCharsets.ISO_8859_1));
             } catch (IllegalArgumentException e) {
                 throw Exit.USAGE.because("--authority " + file + ": " + e.getMessage());
             }

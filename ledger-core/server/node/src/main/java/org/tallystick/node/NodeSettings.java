@@ -43,6 +43,7 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.AddressBook;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.internal.lifecycle.HostEnvironment;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.internal.schema.ValueJson;
@@ -698,7 +699,7 @@ public final class NodeSettings implements AutoCloseable {
 
     private Checkpoint checkpoint() {
         try {
-            return Checkpoint.read(Bytes.wrap(Files.readAllBytes(path(Setting.CHECKPOINT))));
+            return Checkpoint.read(Bytes.wrap(InputFiles.read(path(Setting.CHECKPOINT))));
         } catch (IOException | MalformedException e) {
             throw wrong(Setting.CHECKPOINT, "expected a file of tallystick checkpoint: " + e.getMessage());
         }

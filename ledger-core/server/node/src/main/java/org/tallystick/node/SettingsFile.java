@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.support.AtomicFiles;
 import org.tallystick.support.Experimental;
 
@@ -81,7 +83,7 @@ public record SettingsFile(Map<Setting, String> own, Map<String, String> ofAppli
         Path file = directory.resolve(NAME);
         Properties properties = new Properties();
         try {
-            String withoutByteOrderMark = Files.readString(file).replaceFirst("^\\uFEFF", "");
+            String withoutByteOrderMark = InputFiles.readText(file, StandardCharsets.UTF_8).replaceFirst("^\\uFEFF", "");
             requireEscapedPaths(file, withoutByteOrderMark);
             properties.load(new StringReader(withoutByteOrderMark));
         } catch (NoSuchFileException e) {

@@ -2,6 +2,7 @@ package org.tallystick.anchor.server;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,6 +17,7 @@ import org.tallystick.api.LedgerService;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SecretAccess;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 
@@ -74,7 +76,7 @@ record AnchorSettings(NodeSettings settings) {
     private void addAuthorities(AnchorService.Builder service, InstantSource clock) {
         WitnessTrust trust = settings.read(AnchorExtension.ROOTS, name -> {
             try {
-                return WitnessTrust.NONE.withAuthorities(Files.readString(settings.file(name)));
+                return WitnessTrust.NONE.withAuthorities(InputFiles.readText(settings.file(name), StandardCharsets.UTF_8));
             } catch (IOException e) {
                 throw new IllegalArgumentException(settings.file(name) + " cannot be read as a PEM file");
             }

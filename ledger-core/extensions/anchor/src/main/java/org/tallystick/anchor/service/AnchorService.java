@@ -25,6 +25,7 @@ import org.tallystick.api.Metrics;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.lifecycle.HostLibrary;
 import org.tallystick.internal.runtime.ServiceTask;
 import org.tallystick.internal.runtime.ServiceThreads;
 import org.tallystick.model.AccountId;
@@ -230,6 +231,7 @@ public final class AnchorService implements LedgerService {
 
         /** Signs checkpoints with ML-DSA-44 too, which adds 3.3 kB to each. Copies the seed: 32 secret, random bytes. */
         public Builder mlDsa(byte[] seed) {
+            HostLibrary.RECENT_BOUNCY_CASTLE.require();
             require(seed.length == MlDsaCosignature.SEED_BYTES, "the seed of an ML-DSA key has 32 bytes");
             mlDsaSeed = Optional.of(seed.clone());
             return this;

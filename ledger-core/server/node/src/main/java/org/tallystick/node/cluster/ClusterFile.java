@@ -2,6 +2,7 @@ package org.tallystick.node.cluster;
 
 import java.io.IOException;
 import java.io.Reader;
+import java.io.StringReader;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.IntStream;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.support.AtomicFiles;
 
 /**
@@ -28,7 +30,7 @@ record ClusterFile(ClusterKeys keys, List<String> names, List<String> governors,
 
     static ClusterFile load(Path directory) {
         Properties values = new Properties();
-        try (Reader reader = Files.newBufferedReader(directory.resolve(NAME))) {
+        try (Reader reader = new StringReader(InputFiles.readText(directory.resolve(NAME), StandardCharsets.UTF_8))) {
             values.load(reader);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read the cluster in " + directory, e);

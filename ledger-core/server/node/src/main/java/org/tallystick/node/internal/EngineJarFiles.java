@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.support.AtomicFiles;
 
 /** The copies of engine jars in the directory of a test network or a node, which can then be moved to another machine. */
@@ -31,7 +32,7 @@ public final class EngineJarFiles {
     public static void replace(Path directory, List<Path> jars) throws IOException {
         List<byte[]> contents = new ArrayList<>();
         for (Path jar : jars.stream().distinct().toList()) {
-            contents.add(Files.readAllBytes(jar));
+            contents.add(InputFiles.readJar(jar));
         }
         for (Path old : in(directory)) {
             Files.delete(old);

@@ -20,6 +20,7 @@ import org.tallystick.internal.codec.GenesisJson;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.contract.ProtocolRule;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Genesis.GenesisAccount;
@@ -53,7 +54,7 @@ public record MemberCard(Validator validator, Governor governor, Optional<String
     /** Reads a card; throws {@link LedgerException} if the file is not a valid card. */
     public static MemberCard read(Path file) throws IOException {
         try {
-            return parse(JsonText.parse(Files.readAllBytes(file)));
+            return parse(JsonText.parse(InputFiles.read(file)));
         } catch (MalformedException e) {
             throw new LedgerException(file + " is not a card of tallystick init: " + e.getMessage(), e);
         }

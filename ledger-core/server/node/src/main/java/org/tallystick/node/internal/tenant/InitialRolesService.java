@@ -26,6 +26,7 @@ import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.SafeText;
@@ -90,7 +91,7 @@ public final class InitialRolesService implements LedgerService {
 
     private PendingGrants read() throws IOException, MalformedException {
         Map<String, JsonNode> pending =
-                JsonText.parse(Files.readAllBytes(file)).object(Set.of("proposer", "until_ms", "grants"));
+                JsonText.parse(InputFiles.read(file)).object(Set.of("proposer", "until_ms", "grants"));
         List<Grant> grants = new ArrayList<>();
         for (JsonNode item : pending.get("grants").list(Proposal.MAX_CALLS)) {
             Map<String, JsonNode> grant = item.object(Set.of("role", "account", "scope", "up_to"));

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.crypto.AesGcm;
+import org.tallystick.internal.files.InputFiles;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
@@ -90,7 +91,7 @@ public final class TenantRegistry implements AutoCloseable {
         if (Files.notExists(file)) {
             AtomicFiles.replaceText(file, HexFormat.of().formatHex(AesGcm.random(ID_BYTES)));
         }
-        return Files.readString(file, StandardCharsets.UTF_8).strip();
+        return InputFiles.readText(file, StandardCharsets.UTF_8).strip();
     }
 
     private Path fileOf(Hash chain) {
@@ -103,7 +104,7 @@ public final class TenantRegistry implements AutoCloseable {
                 AtomicFiles.syncDirectory(directory);
             }
             if (!Files.notExists(fileOf(chain))) {
-                cache(TenantRecord.parse(Files.readString(fileOf(chain))));
+                cache(TenantRecord.parse(InputFiles.readText(fileOf(chain), StandardCharsets.UTF_8)));
             }
             inDoubt.remove(chain);
         } catch (IOException | MalformedException e) {
