@@ -124,14 +124,14 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- For HostEnvironmentIT. -->
+            <!-- For HostEnvironmentIT and UnsupportedLibraryIT. -->
             <id>copy-oldest-versions</id>
             <phase>process-test-resources</phase>
             <goals>
               <goal>copy</goal>
             </goals>
             <configuration>
-              <outputDirectory>${project.build.directory}/oldest</outputDirectory>
+              <outputDirectory>${project.build.directory}/libraries/oldest</outputDirectory>
               <artifactItems>
                 <artifactItem>
                   <groupId>io.netty</groupId>
@@ -183,6 +183,45 @@
                   <groupId>com.google.protobuf</groupId>
                   <artifactId>protobuf-java</artifactId>
                   <version>${oldest.protobuf.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.bouncycastle</groupId>
+                  <artifactId>bcprov-jdk18on</artifactId>
+                  <version>1.78.1</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.bouncycastle</groupId>
+                  <artifactId>bcutil-jdk18on</artifactId>
+                  <version>1.78.1</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.bouncycastle</groupId>
+                  <artifactId>bcpkix-jdk18on</artifactId>
+                  <version>1.78.1</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.rocksdb</groupId>
+                  <artifactId>rocksdbjni</artifactId>
+                  <version>10.1.3</version>
+                  <outputDirectory>${project.build.directory}/libraries/unsupported</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.netty</groupId>
+                  <artifactId>netty-common</artifactId>
+                  <version>4.1.100.Final</version>
+                  <outputDirectory>${project.build.directory}/libraries/unsupported</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.bouncycastle</groupId>
+                  <artifactId>bcprov-jdk18on</artifactId>
+                  <version>1.77</version>
+                  <outputDirectory>${project.build.directory}/libraries/unsupported</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.google.protobuf</groupId>
+                  <artifactId>protobuf-java</artifactId>
+                  <version>3.21.12</version>
+                  <outputDirectory>${project.build.directory}/libraries/unsupported</outputDirectory>
                 </artifactItem>
               </artifactItems>
             </configuration>

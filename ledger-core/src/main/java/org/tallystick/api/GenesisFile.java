@@ -95,8 +95,7 @@ public final class GenesisFile {
 
     private static boolean hasGenesis(Path file, Genesis genesis) throws IOException {
         try {
-            return GenesisJson.print(GenesisJson.parse(InputFiles.read(file)))
-                    .equals(GenesisJson.print(genesis));
+            return GenesisJson.print(GenesisJson.parse(InputFiles.read(file))).equals(GenesisJson.print(genesis));
         } catch (MalformedException e) {
             return false;
         }

@@ -118,7 +118,7 @@ class HostsIT {
                 project.resolve("pom.xml"),
                 Files.readString(project.resolve("pom.xml"))
                         .replace("4.2.0", boot)
-                        .replace("</dependencies>", flywayOf(boot) + FOR_TESTS));
+                        .replace("</dependencies>\n  <build>", flywayOf(boot) + FOR_TESTS + "<build>"));
         Files.writeString(
                 Files.createDirectories(project.resolve("src/main/resources/db/migration"))
                         .resolve("V1__index.sql"),

@@ -91,12 +91,12 @@ class HostEnvironmentIT {
     @Test
     void theOldestVersionsOfLibrariesThatApplicationsBringAreGoodEnough() throws Exception {
         List<Path> oldest;
-        try (Stream<Path> files = Files.list(Path.of("target", "oldest"))) {
+        try (Stream<Path> files = Files.list(Path.of("target", "libraries", "oldest"))) {
             oldest = files.toList();
         }
         assertThat(oldest).hasSizeGreaterThan(9);
         String others = Arrays.stream(CLASS_PATH.split(File.pathSeparator))
-                .filter(entry -> !entry.contains("netty-") && !entry.contains("protobuf-java"))
+                .filter(entry -> !entry.matches(".*(netty-|protobuf-java|-jdk18on-).*"))
                 .collect(Collectors.joining(File.pathSeparator));
         String classPath = others
                 + oldest.stream()

@@ -2,14 +2,12 @@ package org.tallystick.storage.rocksdb;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDBException;
@@ -116,17 +114,6 @@ final class ReadOnlyDatabase implements LedgerStore.Snapshot {
                 .sorted()
                 .map(directory::resolve)
                 .toList();
-    }
-
-    /** Returns whether it has a block after the genesis. */
-    boolean hasBlocks() {
-        AtomicBoolean found = new AtomicBoolean();
-        byte[] first = ByteBuffer.allocate(Long.BYTES).putLong(1).array();
-        scan(ColumnFamily.HEADERS, first, new byte[] {-1}, (height, header) -> {
-            found.set(true);
-            return false;
-        });
-        return found.get();
     }
 
     /** Reads all table files; throws {@link StorageException} unless their checksums are valid. */

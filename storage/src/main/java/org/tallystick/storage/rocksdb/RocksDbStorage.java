@@ -23,7 +23,7 @@ import org.tallystick.support.internal.LocalPaths;
 
 /**
  * RocksDB storage backend. Stores the ledger under {@code db} and the vote journal under {@code votes} in one directory. It
- * touches no other files there, except {@code probe.tmp}, {@code space.reserve} and, after corruption, {@code db.damaged} and
+ * touches no other files there, except {@code probe.tmp}, {@code space.reserve} and, after corruption, {@code db.*} and
  * {@code logs.damaged}. Opening restricts {@code db} and {@code votes} to their owner.
  *
  * <p>One store at a time may have the directory open, in this process or another. The file system must be a local one

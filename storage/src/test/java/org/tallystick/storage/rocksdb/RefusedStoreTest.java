@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,9 +28,11 @@ import org.tallystick.codec.GenesisCodec;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
+import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.StorageException.Kind;
+import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.support.AtomicFiles;
 import org.tallystick.testkit.node.ChainWorkload;
 
@@ -210,7 +213,9 @@ class RefusedStoreTest {
         Path file = directory.resolve(name);
         overwrite(file, 3L << 30, 0);
 
-        assertThat(refusal()).returns(Kind.IO, StorageException::kind).hasMessageContainingAll(file.toString(), "4 MiB");
+        assertThat(refusal())
+                .returns(Kind.IO, StorageException::kind)
+                .hasMessageContainingAll(file.toString(), "4 MiB");
     }
 
     @Test
@@ -234,13 +239,31 @@ class RefusedStoreTest {
     }
 
     @Test
-    void aDatabaseWithBlocksIsNeverReplaced() throws IOException {
+    void aReplacementWithSomeOfTheBlocksIsKeptAside() throws IOException {
         storage.quarantine(CHAIN).orElseThrow();
         grow(1);
-        long newer = openedHeight();
         Files.delete(quarantined.resolve(Quarantine.VERDICT_FILE));
 
-        assertThat(openedHeight()).isEqualTo(newer).isLessThan(height);
+        assertThat(openedHeight()).isEqualTo(height);
+        assertThat(database.resolveSibling("db.replaced")).isNotEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aReplacementThatIsAheadOrOnAnotherBranchStays(boolean isAhead) throws IOException {
+        storage.quarantine(CHAIN).orElseThrow();
+        grow(isAhead ? 9 : 3);
+        if (!isAhead) {
+            try (LedgerStore store = storage.open(CHAIN, 1)) {
+                byte[] unknown =
+                        ByteBuffer.allocate(Long.BYTES).putLong(height - 1).array();
+                store.commit(new WriteBatch().put(ColumnFamily.HEADERS, unknown, new byte[] {1}));
+            }
+        }
+        Files.delete(quarantined.resolve(Quarantine.VERDICT_FILE));
+
+        storage.open(CHAIN, 1).close();
+
         assertThat(quarantined).isNotEmptyDirectory();
     }
 

@@ -83,7 +83,8 @@ public record SettingsFile(Map<Setting, String> own, Map<String, String> ofAppli
         Path file = directory.resolve(NAME);
         Properties properties = new Properties();
         try {
-            String withoutByteOrderMark = InputFiles.readText(file, StandardCharsets.UTF_8).replaceFirst("^\\uFEFF", "");
+            String withoutByteOrderMark =
+                    InputFiles.readText(file, StandardCharsets.UTF_8).replaceFirst("^\\uFEFF", "");
             requireEscapedPaths(file, withoutByteOrderMark);
             properties.load(new StringReader(withoutByteOrderMark));
         } catch (NoSuchFileException e) {

@@ -76,7 +76,8 @@ record AnchorSettings(NodeSettings settings) {
     private void addAuthorities(AnchorService.Builder service, InstantSource clock) {
         WitnessTrust trust = settings.read(AnchorExtension.ROOTS, name -> {
             try {
-                return WitnessTrust.NONE.withAuthorities(InputFiles.readText(settings.file(name), StandardCharsets.UTF_8));
+                return WitnessTrust.NONE.withAuthorities(
+                        InputFiles.readText(settings.file(name), StandardCharsets.UTF_8));
             } catch (IOException e) {
                 throw new IllegalArgumentException(settings.file(name) + " cannot be read as a PEM file");
             }
