@@ -178,6 +178,7 @@ acceptance_tools() {
     vault_program
     kubernetes_programs
     conda_program helm kubernetes-helm "the Helm chart"
+    conda_program traefik traefik "the chart's Ingress"
     conda_program docker-compose docker-compose "the Compose file"
     anvil_program
     belenios_program

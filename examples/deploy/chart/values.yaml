@@ -57,12 +57,15 @@ tenants:
   # The number of each tenant's host, such as "delft: 1". Other names are routed to host 0.
   # This only routes requests: create a tenant on its host, and move it with "tallystick tenant move".
   hosts: {}
-  # The Ingress for gateway.addresses and gateway.subdomains. Its controller must connect to the hosts with HTTPS.
+  # The Ingress for gateway.addresses and gateway.subdomains. Its controller must connect to the hosts with HTTPS, and
+  # verify their certificate for the first address's name. For Traefik, the chart creates a ServersTransport that does.
   ingress:
     className: ""
     annotations: {}
     # The Secret with the certificate for those names. The controller's default if empty.
     tlsSecret: ""
+    # For Traefik: a Secret with ca.crt, if a private authority has issued the certificate in gateway.p12.
+    caSecret: ""
   # A ConfigMap of genesis templates, mounted at /templates.
   templatesConfigMap: ""
 

@@ -33,6 +33,13 @@ storageClassName: {{ quote . }}
 {{- end }}
 {{- end }}
 
+{{/* Not empty if Traefik may serve the Ingress. Its class can have any name, or be the cluster's default. */}}
+{{- define "tallystick.usesTraefik" -}}
+{{- if and (eq .Values.mode "tenants") .Values.gateway.addresses }}
+{{- if or (contains "traefik" .Values.tenants.ingress.className) (.Capabilities.APIVersions.Has "traefik.io/v1alpha1/ServersTransport") }}true{{ end }}
+{{- end }}
+{{- end }}
+
 {{/* An Ingress path to a host. Takes the root, the path and the host's number. */}}
 {{- define "tallystick.route" -}}
 - {path: {{ quote .path }}, pathType: Prefix, backend: {service: {name: {{ .root.Release.Name }}-{{ int .host }}-public, port: {name: https}}}}

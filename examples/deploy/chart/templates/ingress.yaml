@@ -36,11 +36,40 @@ spec:
           {{ include "tallystick.route" (dict "root" $ "path" (default "/" $prefix) "host" 0) }}
     {{- end }}
     {{- range $domain := .Values.gateway.subdomains }}
-    {{- range $tenant, $host := merge (dict "*" 0) $.Values.tenants.hosts }}
+    {{- range $tenant, $host := $.Values.tenants.hosts }}
     - host: "{{ $tenant }}.{{ (urlParse $domain).hostname }}"
       http:
         paths:
           {{ include "tallystick.route" (dict "root" $ "path" "/" "host" $host) }}
     {{- end }}
     {{- end }}
+{{- with .Values.gateway.subdomains }}
+---
+# Traefik prefers the longest rule, which can be that of a wildcard. A priority applies to a whole Ingress.
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata:
+  name: {{ $.Release.Name }}-wildcard
+  labels: {{- include "tallystick.labels" $ | nindent 4 }}
+  annotations: {{- merge (dict "traefik.ingress.kubernetes.io/router.priority" "1") $ingress.annotations | toYaml | nindent 4 }}
+spec:
+  {{- with $ingress.className }}
+  ingressClassName: {{ quote . }}
+  {{- end }}
+  tls:
+    - hosts:
+        {{- range . }}
+        - "*.{{ (urlParse .).hostname }}"
+        {{- end }}
+      {{- with $ingress.tlsSecret }}
+      secretName: {{ quote . }}
+      {{- end }}
+  rules:
+    {{- range . }}
+    - host: "*.{{ (urlParse .).hostname }}"
+      http:
+        paths:
+          {{ include "tallystick.route" (dict "root" $ "path" "/" "host" 0) }}
+    {{- end }}
+{{- end }}
 {{- end }}

@@ -23,6 +23,11 @@ spec:
     {{- end }}
 {{- end }}
 {{- if ne .Values.mode "testnet" }}
+{{- $annotations := deepCopy .Values.service.annotations }}
+{{- if include "tallystick.usesTraefik" . }}
+{{- $transport := printf "%s-%s@kubernetescrd" .Release.Namespace .Release.Name }}
+{{- $annotations = merge $annotations (dict "traefik.ingress.kubernetes.io/service.serverstransport" $transport) }}
+{{- end }}
 {{- range $number := until ($isTenants | ternary (int .Values.tenants.replicas) 1) }}
 {{- $pod := printf "%s-%d" $.Release.Name $number }}
 ---
@@ -31,7 +36,7 @@ kind: Service
 metadata:
   name: {{ $isTenants | ternary $pod $.Release.Name }}-public
   labels: {{- include "tallystick.labels" $ | nindent 4 }}
-  {{- with $.Values.service.annotations }}
+  {{- with $annotations }}
   annotations: {{- toYaml . | nindent 4 }}
   {{- end }}
 spec:

@@ -75,6 +75,10 @@ final class ControlPlane implements AutoCloseable {
         shell(directory, "kubectl label namespace " + NAMESPACE + " pod-security.kubernetes.io/enforce=restricted");
     }
 
+    Path kubeconfig() {
+        return directory.resolve("config");
+    }
+
     private ServerSocket free() throws IOException {
         return new ServerSocket(0, 1, InetAddress.getAllByName(ip)[0]);
     }
@@ -91,7 +95,7 @@ final class ControlPlane implements AutoCloseable {
     /** The output of a line of the shell, in which kubectl and helm reach this API server. It must succeed. */
     String shell(Path workingDirectory, String line) throws Exception {
         ProcessBuilder command = new ProcessBuilder("sh", "-ec", line).directory(workingDirectory.toFile());
-        command.environment().put("KUBECONFIG", directory.resolve("config").toString());
+        command.environment().put("KUBECONFIG", kubeconfig().toString());
         command.environment().put("HOME", directory.toString()); // for its cache
         command.environment().put("NO_PROXY", "*");
         command.environment().put("CHART", DeployGuide.CHART.toString());

@@ -86,7 +86,8 @@ class DeployFilesIT {
             List<String> documents = documentsOf(helm("template", section));
             List<String> variables = new ArrayList<>();
             for (String document : documents) {
-                if (strictly(document) instanceof ConfigMap map
+                if (!document.contains("kind: ServersTransport") // Traefik reads it in KubernetesIT
+                        && strictly(document) instanceof ConfigMap map
                         && map.getMetadata().getName().endsWith("-environment")) {
                     variables.addAll(map.getData().keySet());
                 }

@@ -32,7 +32,7 @@ import org.tallystick.fixtures.Postgres;
 import org.tallystick.fixtures.Programs;
 
 /**
- * Types the commands of {@code deploy.md} for many ledgers at a real API server, and plays the pods of Assen as processes. Breda
+ * Types the commands of {@code deploy.md} for many ledgers at a real API server with Traefik, and plays the pods of Assen as processes. Breda
  * runs one host, which knows only the name of all pods. Each block needs the votes of both, so a validator that had lost its votes
  * in a move would stop its ledger.
  */
@@ -52,6 +52,7 @@ class KubernetesIT {
     private final Map<String, JsonNode> lastStatus = new HashMap<>();
     private ControlPlane cluster;
     private FakeKubelet pods;
+    private Traefik traefik;
     private Iterator<String> guide;
     private String account;
 
@@ -66,14 +67,19 @@ class KubernetesIT {
                 .as("Kubernetes and etcd are on the path")
                 .isTrue();
         assumeThat(Programs.isInstalled("helm")).as("helm is on the path").isTrue();
+        assumeThat(Programs.isInstalled("traefik")).as("traefik is on the path").isTrue();
         guide = SECTION.commands("kubectl", "helm").iterator();
         try (Postgres lists = new Postgres();
                 ControlPlane started = new ControlPlane(directory.resolve("control"), network + 1);
-                FakeKubelet played = new FakeKubelet(started, directory.resolve("pods"), network)) {
+                FakeKubelet played = new FakeKubelet(started, directory.resolve("pods"), network);
+                Traefik controller = new Traefik(started, directory.resolve("traefik"), network + "3:8443")) {
             cluster = started;
             pods = played;
+            traefik = controller;
             cluster.start();
             prepareFiles(lists);
+            traefik.install();
+            traefik.restart(directory.resolve("assen/certificate.pem"));
             typeThrough("helm install");
             pods.follow(2);
             Process breda = pods.launch(
@@ -84,6 +90,7 @@ class KubernetesIT {
                 createTenants();
                 grow();
                 shrink();
+                trustPrivateAuthority();
                 destroy(lists);
             } finally {
                 breda.destroyForcibly().waitFor();
@@ -199,25 +206,39 @@ class KubernetesIT {
             awaitWithTimeout()
                     .untilAsserted(() -> lastStatus.put(tenant, json(home, "-t " + tenant + " status --wait")));
         }
-        Map<String, String> routes = IngressRoutes.podsByRoute(cluster.get("ingresses,services"));
-        for (String tenant : podsByTenant.keySet()) {
-            String id = lastStatus.get(tenant).get("id").asText();
-            String path = "/ledgers/" + tenant;
-            String subdomain = tenant + "." + SITE;
-            awaitWithTimeout()
-                    .untilAsserted(() -> assertThat(fetch(routes.get(SITE + path), SITE, path + "/health/ready"))
-                            .contains(id));
-            awaitWithTimeout()
-                    .untilAsserted(() -> assertThat(fetch(routes.get(subdomain + "/"), subdomain, "/health/ready"))
-                            .contains(id));
-        }
+        checkIngress();
     }
 
-    private String fetch(String pod, String host, String path) throws Exception {
+    private void checkIngress() throws Exception {
+        traefik.publishEndpoints(pods);
+        for (String tenant : podsByTenant.keySet()) {
+            String id = lastStatus.get(tenant).get("id").asText();
+            for (String site : List.of(SITE + "/ledgers/" + tenant, tenant + "." + SITE)) {
+                awaitWithTimeout()
+                        .untilAsserted(
+                                () -> assertThat(fetchHealth(site)).as(site).contains(id));
+            }
+        }
+        assertThat(fetchHealth("absent." + SITE)).as("a host responds").contains("\"reason\"");
+    }
+
+    private void trustPrivateAuthority() throws Exception {
+        traefik.restart(Files.createFile(directory.resolve("no-authorities.pem")));
+        awaitWithTimeout()
+                .untilAsserted(() -> assertThat(fetchHealth("pair." + SITE)).isEqualTo("Internal Server Error"));
+
+        cluster.shell(
+                directory.resolve("assen"),
+                "kubectl create secret generic ledgers-ca --from-file=ca.crt=certificate.pem;"
+                        + " helm upgrade hosts $CHART --reuse-values --set tenants.ingress.caSecret=ledgers-ca");
+        checkIngress();
+    }
+
+    private String fetchHealth(String site) throws Exception {
         return cluster.shell(
                 directory.resolve("assen"),
-                "curl -sS --cacert certificate.pem --noproxy '*' --connect-to ::" + pods.ipOf(pod) + ":8443 https://"
-                        + host + path);
+                "curl -sS --cacert certificate.pem --noproxy '*' --connect-to ::" + traefik.address() + " https://"
+                        + site + "/health/ready");
     }
 
     private void destroy(Postgres lists) throws Exception {
