@@ -106,7 +106,8 @@ class OutboxToKafkaIT {
         sql.execute("create function hang() returns trigger language plpgsql as"
                 + " 'begin perform pg_sleep(3600); return null; end'");
         sql.execute("create trigger hang before update or delete on event_publication for each row"
-                + " when (old.publication_date > 'now') execute function hang()");
+                + " when (old.publication_date > 'now' and old.serialized_event like '%sale-%')"
+                + " execute function hang()");
         long lastSale = sql.queryForObject("select max(id) from sale", Long.class);
         startService(600);
         awaitThat(() -> count("pg_stat_activity where wait_event = 'PgSleep'") > 0
