@@ -1,6 +1,7 @@
 package org.tallystick.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import example.sales.Sales;
@@ -26,6 +27,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.api.Ledger;
 import org.tallystick.fixtures.Postgres;
+import org.tallystick.fixtures.Programs;
 import org.tallystick.fixtures.Town;
 
 /** Kills a database that delays its commits, as soon as the ledger has its sales. It must have them all afterwards. */
@@ -78,8 +80,8 @@ class OutboxCrashIT {
         assumeTrue(Postgres.programs().isPresent(), "needs PostgreSQL");
         try (Postgres postgres = new Postgres()) {
             Town.sql(postgres.source(), "alter system set synchronous_commit = off");
-            Town.sql(postgres.source(), "alter system set wal_writer_delay = '10s'");
             Town.sql(postgres.source(), "select pg_reload_conf()");
+            suspendWalWriter(postgres);
 
             sell(SalesProcess.arguments(postgres.source(), ledger(), directory));
             postgres.kill();
@@ -102,6 +104,17 @@ class OutboxCrashIT {
 
             assertHasAllSales(new DriverManagerDataSource(maria.url(), "test", ""));
         }
+    }
+
+    /** It would write the log within moments, which is enough to survive a kill, though not a power failure. */
+    private static void suspendWalWriter(Postgres postgres) throws Exception {
+        List<String> idle = await().atMost(Hosts.TIMEOUT)
+                .until(
+                        () -> Town.sql(
+                                postgres.source(),
+                                "select pid from pg_stat_activity where wait_event = 'WalWriterMain'"),
+                        pids -> !pids.isEmpty());
+        Programs.run(new ProcessBuilder("sh", "-c", "kill -STOP " + idle.get(0)));
     }
 
     private Ledger ledger() {
