@@ -127,6 +127,7 @@ class OperationDispatcherTest {
                         "genesis", given -> GENESIS,
                         "chainId", given -> Hash.ZERO,
                         "now", given -> Instant.EPOCH,
+                        "hostTime", given -> Instant.EPOCH,
                         "account", given -> full,
                         "state", given -> state)));
         return new RunningKit(link, "town", () -> null, new ProjectedSqlTables(link, null, null));

@@ -43,7 +43,7 @@ public final class SimulatedDesk {
                         method.equals("drafts") ? new Dossiers.Page<>(List.of(), Optional.empty()) : Optional.empty());
         return played(Kit.class, (method, values) -> switch (method) {
             case "organisation", "responsible" -> "town";
-            case "now" -> NOW;
+            case "now", "hostTime" -> NOW;
             case "dossiers" -> dossiers;
             case "isSigned" -> isSigned;
             case "query", "personOf" -> Optional.empty();

@@ -45,7 +45,7 @@ class AccessTokenVerifierTest {
         return keys;
     }));
     private final AccessTokenVerifier verifier = new AccessTokenVerifier(
-            stub(Ledger.class, Map.of("now", () -> now, "chainId", () -> Hash.ZERO, "state", () -> state)),
+            stub(Ledger.class, Map.of("hostTime", () -> now, "chainId", () -> Hash.ZERO, "state", () -> state)),
             SignatureProvider.PORTABLE.verifier());
 
     private static <T> T stub(Class<T> type, Map<String, Supplier<?>> responses) {
