@@ -524,6 +524,14 @@ test('an earlier value is requested by height or time, and an unknown one is an 
   assert.equal(requests[1].url.searchParams.get('time'), '1970-01-01T00:00:00.001Z');
 });
 
+test('a partial history is requested only explicitly', async (context) => {
+  const { client, requests } = await clientWith(context, Response.json({ changes: [], truncated: true }));
+
+  await client.history('token', 'balances', { asset: 'ab'.repeat(32), account: KEY_B.account }, { partial: true });
+
+  assert.equal(requests[0].url.searchParams.get('partial'), 'true');
+});
+
 test('the history of a key is requested with its encoding, and a wrong key is rejected before any request', async (context) => {
   const page = { changes: [{ value: '5' }], recordedFrom: '0', truncated: false };
   const { client, requests } = await clientWith(context, Response.json(page));

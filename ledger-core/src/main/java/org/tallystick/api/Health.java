@@ -207,6 +207,8 @@ public interface Health {
         CANNOT_SYNC,
         /** The node lacks blocks that it skipped with a snapshot; the latest eight gaps. Details: {@code from}, {@code to}. */
         HISTORY_GAP,
+        /** The node keeps all blocks, but lacks the key history of some. Details: {@code from}, {@code to}, {@code replayed}. */
+        KEY_HISTORY_GAP,
         /** A consumer needs or has skipped blocks that the node lacks. Details: {@code consumer}, {@code blocks}. */
         CONSUMER_GAP,
         /** The validator does not vote, since it might contradict a vote that it has lost. Details: any {@code lossCode}. */

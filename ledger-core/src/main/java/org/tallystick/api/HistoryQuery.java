@@ -1,9 +1,13 @@
 package org.tallystick.api;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.StateMap;
@@ -27,9 +31,12 @@ public final class HistoryQuery<V> {
     /** The highest limit. */
     public static final int MAX_LIMIT = 1_000;
 
+    private static final Pattern CURSOR_HEIGHT = Pattern.compile("([0-9]{1,18})\\.");
+
     private final Subject<V> subject;
     private final int limit;
     private final Optional<String> after;
+    private final boolean allowsPartial;
 
     private interface ValueDecoder<V> {
         V decode(Bytes encoded) throws MalformedException;
@@ -38,10 +45,11 @@ public final class HistoryQuery<V> {
     private record Subject<V>(
             ContractId contract, String table, Bytes key, Optional<ContractCodec> codec, ValueDecoder<V> values) {}
 
-    private HistoryQuery(Subject<V> subject, int limit, Optional<String> after) {
+    private HistoryQuery(Subject<V> subject, int limit, Optional<String> after, boolean allowsPartial) {
         this.subject = subject;
         this.limit = limit;
         this.after = after;
+        this.allowsPartial = allowsPartial;
     }
 
     /**
@@ -62,7 +70,10 @@ public final class HistoryQuery<V> {
 
     private static <V> HistoryQuery<V> typed(ContractCodec codec, String table, Bytes key, ValueDecoder<V> values) {
         return new HistoryQuery<>(
-                new Subject<>(codec.id(), table, key, Optional.of(codec), values), DEFAULT_LIMIT, Optional.empty());
+                new Subject<>(codec.id(), table, key, Optional.of(codec), values),
+                DEFAULT_LIMIT,
+                Optional.empty(),
+                false);
     }
 
     /**
@@ -77,7 +88,7 @@ public final class HistoryQuery<V> {
                 Objects.requireNonNull(key, "key"),
                 Optional.empty(),
                 value -> value);
-        return new HistoryQuery<>(subject, DEFAULT_LIMIT, Optional.empty());
+        return new HistoryQuery<>(subject, DEFAULT_LIMIT, Optional.empty(), false);
     }
 
     /**
@@ -89,7 +100,7 @@ public final class HistoryQuery<V> {
         if (maxChanges < 1 || maxChanges > MAX_LIMIT) {
             throw new IllegalArgumentException("limit must be from 1 to " + MAX_LIMIT + ", not " + maxChanges);
         }
-        return new HistoryQuery<>(subject, maxChanges, after);
+        return new HistoryQuery<>(subject, maxChanges, after, allowsPartial);
     }
 
     /** Returns the maximum number of changes in the page. */
@@ -103,12 +114,20 @@ public final class HistoryQuery<V> {
      * @param cursor the {@link KeyHistory#next} of the previous page
      */
     public HistoryQuery<V> after(String cursor) {
-        return new HistoryQuery<>(subject, limit, Optional.of(cursor));
+        return new HistoryQuery<>(subject, limit, Optional.of(cursor), allowsPartial);
     }
 
     /** Returns the cursor; empty for the first page. */
     public Optional<String> after() {
         return after;
+    }
+
+    /**
+     * Returns a copy that accepts a page from which changes may be missing; see {@link KeyHistory#isTruncated}. By default, a page
+     * that reaches blocks whose changes the node lacks fails with {@link HistoryUnavailableException}.
+     */
+    public HistoryQuery<V> allowPartial() {
+        return new HistoryQuery<>(subject, limit, after, true);
     }
 
     /** Returns the contract that has the table. */
@@ -153,9 +172,19 @@ public final class HistoryQuery<V> {
     /**
      * Decodes the values of a page. For implementations of {@link LedgerClient}.
      *
+     * @throws HistoryUnavailableException if changes may be missing from the page, unless that is {@linkplain #allowPartial allowed}
      * @throws LedgerException if a later version of the contract has written a value that the caller's classes cannot represent
      */
     public KeyHistory<V> decode(KeyHistory<Bytes> encoded) {
+        Optional<BlockRange> gap = gapReachedBy(encoded);
+        if (gap.isPresent() && !allowsPartial) {
+            throw new HistoryUnavailableException(
+                    "the history of this key is incomplete: the node lacks the changes of " + gap.get()
+                            + ". Use a node that has executed all blocks or, if this one retains them, run `tallystick store rebuild-history`"
+                            + " (LedgerOperations.rebuildHistory). To read only the changes that it has, use --partial, partial=true or"
+                            + " HistoryQuery.allowPartial()",
+                    /* isNotFinalYet= */ false);
+        }
         List<KeyChange<V>> changes = encoded.changes().stream()
                 .map(change -> new KeyChange<>(
                         change.value().map(value -> decode(value, AsOf.height(change.height()))),
@@ -166,6 +195,26 @@ public final class HistoryQuery<V> {
                         change.time()))
                 .toList();
         return new KeyHistory<>(changes, encoded.next(), encoded.recordedFrom(), encoded.gaps());
+    }
+
+    /**
+     * Returns the newest blocks between this query's cursor and the page's end whose changes the node lacks. For implementations of
+     * {@link LedgerClient}.
+     */
+    @Experimental
+    public Optional<BlockRange> gapReachedBy(KeyHistory<?> page) {
+        long highest = after.flatMap(HistoryQuery::heightIn).orElse(Long.MAX_VALUE);
+        long lowest = page.next().flatMap(HistoryQuery::heightIn).orElse(0L);
+        Stream<BlockRange> unrecorded =
+                page.recordedFrom() > 0 ? Stream.of(new BlockRange(0, page.recordedFrom() - 1)) : Stream.empty();
+        return Stream.concat(unrecorded, page.gaps().stream())
+                .filter(gap -> gap.from() <= highest && gap.to() >= lowest)
+                .max(Comparator.comparingLong(BlockRange::to));
+    }
+
+    private static Optional<Long> heightIn(String cursor) {
+        Matcher height = CURSOR_HEIGHT.matcher(cursor);
+        return height.lookingAt() ? Optional.of(Long.parseLong(height.group(1))) : Optional.empty();
     }
 
     /** Like {@link #decode(KeyHistory)}, for the value that the key had as of a height or a time. */

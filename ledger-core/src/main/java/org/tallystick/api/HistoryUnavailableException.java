@@ -3,12 +3,12 @@ package org.tallystick.api;
 import org.tallystick.model.LedgerException;
 
 /**
- * The value of a key as of a height or a time is unknown: that point is not final yet, or the node lacks the history that decides
- * it. The key may have had a value.
+ * A key's history, or its value as of a height or a time, is unknown: the node lacks the changes of some blocks, or that point is
+ * not final yet. The key may have had a value.
  *
  * <p>Retry: if {@code isNotFinalYet()}.
  *
- * <p>Remedy: Read as of a final block, or use a node that has executed and retained all blocks.
+ * <p>Remedy: Read as of a final block, use a node that has executed and retained all blocks, or rebuild the history.
  */
 public final class HistoryUnavailableException extends LedgerException {
     private static final long serialVersionUID = 1L;

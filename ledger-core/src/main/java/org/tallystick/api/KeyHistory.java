@@ -30,7 +30,8 @@ public record KeyHistory<V>(
 
     /**
      * Returns whether the node lacks the changes of any block, below {@link #recordedFrom} or in a {@linkplain #gaps gap}. The
-     * key may then have changes, and a current value, that no page shows.
+     * key may then have changes, and a current value, that no page shows. A page that reaches such a block fails, unless its query
+     * {@linkplain HistoryQuery#allowPartial allows} that.
      */
     public boolean isTruncated() {
         return recordedFrom > 0 || !gaps.isEmpty();

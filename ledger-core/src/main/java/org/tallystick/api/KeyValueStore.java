@@ -181,7 +181,8 @@ public final class KeyValueStore {
         return checked(ledger.history(historyQuery(key).after(after)));
     }
 
-    private HistoryQuery<KeyValueContract.Entry> historyQuery(String key) {
+    /** Returns the query of {@link #history(String)}, for another page size or a {@linkplain HistoryQuery#allowPartial partial} history. */
+    public HistoryQuery<KeyValueContract.Entry> historyQuery(String key) {
         KeyValueContract.Get checked = new KeyValueContract.Get(name, key);
         return HistoryQuery.of(CONTRACT.entries(), new KeyValueContract.Key(checked.store(), checked.key()));
     }

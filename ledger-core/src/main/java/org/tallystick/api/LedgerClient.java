@@ -145,7 +145,7 @@ public interface LedgerClient extends AutoCloseable {
      *
      * @return fails with {@link IllegalArgumentException} for an unknown contract or table, or a malformed key or cursor; with
      *     {@link HistoryMismatchException} if the cursor's block was lost; with {@link LedgerBusyException} if the node has not
-     *     reached that block
+     *     reached that block; with {@link HistoryUnavailableException} if the page reaches blocks whose changes the node lacks
      */
     <V> CompletableFuture<KeyHistory<V>> history(HistoryQuery<V> query);
 

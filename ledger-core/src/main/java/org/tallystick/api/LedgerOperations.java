@@ -31,6 +31,15 @@ public interface LedgerOperations {
      */
     CompletableFuture<RepairReport> repair();
 
+    /**
+     * Fills the gaps of the {@linkplain KeyHistory key history} by executing the stored blocks again, from the genesis to the last
+     * gap. The node keeps running, and needs disk space for a second state. {@link Health.Cause#KEY_HISTORY_GAP} shows the progress.
+     * Concurrent calls share one run. If the node stops, the next call continues it.
+     *
+     * @return fails with {@link LedgerException} if the node lacks a block, or cannot reproduce it
+     */
+    CompletableFuture<Void> rebuildHistory();
+
     /** Calls {@link #prune(Retention)} with this node's own policy. */
     CompletableFuture<PruneResult> prune();
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.Retention;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.consensus.bft.BftEngine;
@@ -217,6 +218,27 @@ class PageIT extends InBrowser {
         page.getByLabel("Key", new Page.GetByLabelOptions().setExact(true)).fill("2");
         press(page, "Show history");
         see(page, "This key was never written");
+    }
+
+    @Test
+    void aHistoryWithAGapIsShownOnlyOnRequest() throws Exception {
+        Town.call(ledger, Town.grant(1, 1, "books"));
+        for (int cents = 1; cents <= Retention.MIN_BLOCKS; cents++) {
+            Town.call(ledger, Town.grant(2, cents, "books"));
+        }
+        Town.call(ledger, Town.grant(1, 2, "books"));
+        ledger.operations()
+                .prune(Retention.ofBlocks(Retention.MIN_BLOCKS).withConsumerGrace(0))
+                .join();
+        Page page = as(MUNICIPALITY);
+
+        go(page, "contracts/grants/given/history?key=1");
+        see(page, "tallystick store rebuild-history");
+        assertThat(page.locator("tbody tr").count()).isZero();
+        inspect(page, "history-gap");
+        page.click("a:text-is('Show the changes that this node has')");
+        page.waitForSelector("tbody tr");
+        assertThat(page.locator("tbody tr").count()).isOne();
     }
 
     @Test

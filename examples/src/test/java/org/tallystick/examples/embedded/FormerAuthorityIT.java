@@ -180,6 +180,15 @@ class FormerAuthorityIT {
                 until(() -> Stream.of(byBlocks, bySnapshot, consenting)
                         .allMatch(node -> node.head().equals(branch.head())));
             }
+            try (Ledger skipping = fresh(cluster, 3, branch)
+                    .checkpoint(branch.governance().checkpoint())
+                    .snapshotSyncAbove(1)
+                    .open()) {
+                until(() -> skipping.health().has(Health.Cause.KEY_HISTORY_GAP));
+                skipping.operations().rebuildHistory().join();
+                assertThat(skipping.keyValueStore("none").history("key").join().isTruncated())
+                        .isFalse();
+            }
             try (Ledger vouchedFor = fresh(cluster, 2, branch)
                     .checkpoint(branch.governance().checkpoint())
                     .open()) {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.AsOf;
+import org.tallystick.api.Health;
 import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.HistoryUnavailableException;
 import org.tallystick.api.Ledger;
@@ -116,7 +117,10 @@ class JoinBySnapshotIT {
             assertThat(delivered)
                     .startsWith(LongStream.rangeClosed(0, before).boxed().toArray(Long[]::new));
             assertThat(joined.chain().firstRetained()).isZero();
-            assertThat(joined.history(new TokenContract().balances(), new TokenContract.Holding(asset, account.id()))
+            assertThat(joined.history(HistoryQuery.of(
+                                            new TokenContract().balances(),
+                                            new TokenContract.Holding(asset, account.id()))
+                                    .allowPartial())
                             .join()
                             .gaps())
                     .as("fetched, but not executed")
@@ -136,13 +140,35 @@ class JoinBySnapshotIT {
             Ledger again = cluster.start(4, builder -> builder);
             assertThat(again.head().height()).isGreaterThanOrEqualTo(after);
             checkAsOfReads(again, cluster.node(0), new TokenContract.Holding(asset, account.id()), after);
+            checkRebuild(again, cluster.node(0), new TokenContract.Holding(asset, account.id()));
+            cluster.stop(4);
+            assertThat(TokenLedger.verifyStore(cluster, 4).findings()).isEmpty();
+        }
+    }
+
+    /** The rebuild runs three versions of a contract. */
+    private static void checkRebuild(Ledger joined, Ledger complete, TokenContract.Holding holding) {
+        var balance = HistoryQuery.of(new TokenContract().balances(), holding).limit(HistoryQuery.MAX_LIMIT);
+        assertThatThrownBy(joined.history(balance)::join).hasCauseInstanceOf(HistoryUnavailableException.class);
+        assertThat(joined.health().findings(Health.Cause.KEY_HISTORY_GAP)).hasSize(1);
+
+        joined.operations().rebuildHistory().join();
+
+        assertThat(joined.history(balance).join())
+                .isEqualTo(complete.history(balance).join());
+        assertThat(joined.health().findings(Health.Cause.KEY_HISTORY_GAP)).isEmpty();
+        for (long height = 0; height <= joined.head().height(); height++) {
+            AsOf time = AsOf.time(
+                    complete.chain().block(height).join().orElseThrow().timestamp());
+            assertThat(joined.valueAsOf(balance, time).join())
+                    .isEqualTo(complete.valueAsOf(balance, time).join());
         }
     }
 
     /** The joined node has no historical state, so it cannot know a value from the start of its gap until the key's next change. */
     private static void checkAsOfReads(Ledger joined, Ledger complete, TokenContract.Holding holding, long last) {
         var balance = HistoryQuery.of(new TokenContract().balances(), holding);
-        var history = joined.history(balance).join();
+        var history = joined.history(balance.allowPartial()).join();
         long snapshot = history.gaps().get(0).to();
         long nextChange = history.changes().get(history.changes().size() - 1).height();
         assertThat(joined.valueAsOf(balance, AsOf.height(last)).join()).isPresent();

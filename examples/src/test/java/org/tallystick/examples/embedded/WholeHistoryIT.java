@@ -88,7 +88,7 @@ class WholeHistoryIT {
     void consentToTheActiveVersionCoversReplayingTheEarlierOnes() {
         try (LocalCluster cluster = TokenLedger.in(directory)
                 .validators(1)
-                .observers(3)
+                .observers(4)
                 .separateOperators()
                 .contract(new Till(new Till.Settings(1)))
                 .create()) {
@@ -114,6 +114,16 @@ class WholeHistoryIT {
             assertThat(undecided.governance().code(active).join()).isPresent();
             undecided.governance().acceptCode(active).join();
             assertGetsWholeHistory(undecided, first);
+
+            cluster.stop(3);
+            Checkpoint checkpoint = first.governance().checkpoint();
+            Ledger bySnapshot = cluster.start(
+                    4,
+                    builder -> builder.acceptCode(active).checkpoint(checkpoint).snapshotSyncAbove(1));
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> bySnapshot.health().has(Health.Cause.KEY_HISTORY_GAP));
+            bySnapshot.operations().rebuildHistory().join();
+            assertGetsWholeHistory(bySnapshot, first);
         }
     }
 }

@@ -30,7 +30,6 @@ import org.tallystick.api.ContractCodecs;
 import org.tallystick.api.EventSubscription;
 import org.tallystick.api.FinalEvent;
 import org.tallystick.api.HistoryQuery;
-import org.tallystick.api.KeyChange;
 import org.tallystick.api.KeyHistory;
 import org.tallystick.api.LedgerClient;
 import org.tallystick.api.LedgerClosedException;
@@ -247,8 +246,9 @@ public final class RemoteLedger implements LedgerClient {
         Bytes body = WireCodec.encode(out -> WireCodec.write(query, out));
         return read(GatewayCall.post(pathOf(query), body, (in, context) -> WireCodec.readHistoryAnswer(in))
                         .large()
-                        .conclusiveIf(answer ->
-                                answer.page().filter(RemoteLedger::omitsNothing).isPresent()))
+                        .conclusiveIf(answer -> answer.page()
+                                .filter(page -> query.gapReachedBy(page).isEmpty())
+                                .isPresent()))
                 .thenApply(answer -> {
                     query.resolve(codecs.schemas()); // only now are the schemas known to be current
                     return query.decode(answer.pageOrThrow());
@@ -274,11 +274,6 @@ public final class RemoteLedger implements LedgerClient {
 
     private static String pathOf(HistoryQuery<?> query) {
         return "history/" + query.contract() + "/" + URLEncoder.encode(query.table(), StandardCharsets.UTF_8);
-    }
-
-    private static boolean omitsNothing(KeyHistory<Bytes> page) {
-        long oldest = page.changes().stream().mapToLong(KeyChange::height).min().orElse(0);
-        return page.next().isPresent() ? page.gaps().stream().allMatch(gap -> gap.to() < oldest) : !page.isTruncated();
     }
 
     /** A gateway also reports a query that is too slow as out of resources, and another may be faster. */

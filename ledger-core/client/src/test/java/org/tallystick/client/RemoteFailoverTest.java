@@ -17,6 +17,7 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.AsOf;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.api.ContractRefs;
+import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.HistoryUnavailableException;
 import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.Ledger;
@@ -75,7 +76,7 @@ class RemoteFailoverTest extends RemoteFixture {
     }
 
     @Test
-    void anAsOfReadThatOneGatewayCannotDecideGoesToTheOthers() {
+    void aHistoryOrAsOfReadThatOneGatewayCannotDecideGoesToTheOthers() {
         UnaryOperator<Genesis.Builder> withStores = genesis -> genesis.contract(KeyValueContract.ID, 1);
         node = keep(Town.node(directory.resolve("pruned"), withStores)
                 .retention(Retention.ofBlocks(Retention.MIN_BLOCKS).withoutHistoricalState())
@@ -102,6 +103,17 @@ class RemoteFailoverTest extends RemoteFixture {
         RemoteLedger both = connect(first.uri(), second.uri());
         assertThat(both.keyValueStore("prices").get("apple", pruned).join().map(KeyValue::text))
                 .contains("0");
+
+        RemoteLedger onlyPruned = connect(first.uri());
+        var apple = onlyPruned.keyValueStore("prices").historyQuery("apple").limit(HistoryQuery.MAX_LIMIT);
+        assertThatThrownBy(onlyPruned.history(apple)::join).hasCauseInstanceOf(HistoryUnavailableException.class);
+        assertThat(onlyPruned.history(apple.limit(5)).join().changes())
+                .as("a page above the gap")
+                .hasSize(5);
+        assertThat(onlyPruned.history(apple.allowPartial()).join().isTruncated())
+                .isTrue();
+        assertThat(connect(first.uri(), second.uri()).history(apple).join().changes())
+                .hasSize((int) Retention.MIN_BLOCKS + 5);
     }
 
     @Test

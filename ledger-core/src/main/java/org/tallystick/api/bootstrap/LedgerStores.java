@@ -28,7 +28,8 @@ public final class LedgerStores {
      * <p>The file is not trusted: its headers must be certified from the genesis on, and its blocks, indexes and states must match
      * them. After a failure the storage has no data, and opens only after a successful restore. The operator's consent to
      * code is not taken from the file; the node retains it in the watermark's directory. The history of keys is retained only
-     * by the node that wrote the backup, which verifies its own signature; on any other node it starts after the backup.
+     * by the node that wrote the backup, which verifies its own signature; any other node
+     * {@linkplain org.tallystick.api.LedgerOperations#rebuildHistory rebuilds} it on request.
      *
      * @param engine the ledger's engine, which verifies the certificates
      * @return the height of the backup's last block

@@ -26,7 +26,8 @@ public final class AsOfReader {
     private final HashedKey key;
     private final AsOf asOf;
     private final long head;
-    private final BlockRanges unexecuted;
+    private final BlockRanges unexecuted; // may lack headers
+    private final BlockRanges gaps;
     private int pages;
 
     private AsOfReader(ChainView view, HashedKey key, AsOf asOf) {
@@ -34,7 +35,9 @@ public final class AsOfReader {
         this.key = key;
         this.asOf = asOf;
         this.head = view.head().height();
-        this.unexecuted = Columns.unexecuted(view.snapshot());
+        this.unexecuted = Columns.unexecuted(view.snapshot())
+                .without(0, RebuiltHistory.read(view.snapshot()).end());
+        this.gaps = KeyHistoryStore.gaps(view.snapshot());
     }
 
     /**
@@ -96,13 +99,12 @@ public final class AsOfReader {
             return Optional.ofNullable(view.stateAt(height).get(key));
         }
         long lowest = KeyHistoryStore.lowest(view.snapshot(), head);
-        long runStart =
-                Math.max(lowest, unexecuted.without(height + 1, head + 1).end());
+        long runStart = Math.max(lowest, gaps.without(height + 1, head + 1).end());
         Optional<KeyWrite> write = newestWrite(runStart, height);
         boolean isDecided = write.isPresent() || runStart == 0;
         Optional<Bytes> written = write.flatMap(this::valueOf);
 
-        boolean isCompleteSince = Math.max(lowest, unexecuted.end()) <= height + 1;
+        boolean isCompleteSince = Math.max(lowest, gaps.end()) <= height + 1;
         if (isCompleteSince && newestWrite(height + 1, head).isEmpty()) {
             Optional<Bytes> current = Optional.ofNullable(view.state(key));
             if (isDecided && !written.equals(current)) { // an index row is lost
@@ -149,10 +151,11 @@ public final class AsOfReader {
     }
 
     private HistoryUnavailableException lacksHistory() {
-        long completeFrom = Math.max(KeyHistoryStore.lowest(view.snapshot(), head), unexecuted.end());
+        long completeFrom = Math.max(KeyHistoryStore.lowest(view.snapshot(), head), gaps.end());
         return new HistoryUnavailableException(
                 "the value as of " + asOf + " is unknown: this node's key history is complete only from block "
-                        + completeFrom + "; use a node that has executed and retained all blocks",
+                        + completeFrom + "; use a node that has executed all blocks or, if this one retains them, run"
+                        + " `tallystick store rebuild-history` (LedgerOperations.rebuildHistory)",
                 /* isNotFinalYet= */ false);
     }
 }

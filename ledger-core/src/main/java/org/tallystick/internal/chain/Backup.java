@@ -108,8 +108,8 @@ public final class Backup {
         }
         if (!Bytes.wrap(signedBy).equals(nodeKey.encoded())) {
             LOG.warn(
-                    "the history of keys starts after the restored backup, because the node {} wrote that backup; to"
-                            + " retain the history, restore one of this node's own backups",
+                    "the history of keys starts after the restored backup, because the node {} wrote that backup; run"
+                            + " `tallystick store rebuild-history` to rebuild it from the blocks",
                     Bytes.wrap(signedBy).toHex());
             KeyHistoryStore.clear(store);
         }

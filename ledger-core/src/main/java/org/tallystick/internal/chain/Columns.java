@@ -80,7 +80,7 @@ final class Columns {
 
     /**
      * Returns the blocks that this node has not executed: one range for each snapshot, ending with its block. Backfill does not
-     * change them, since key history and historical state come only from execution.
+     * change them, since historical state comes only from execution. The key history has its own {@link KeyHistoryStore#gaps}.
      */
     static BlockRanges unexecuted(StoreReader store) {
         String what = "list of unexecuted blocks";

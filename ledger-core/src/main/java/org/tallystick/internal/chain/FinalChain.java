@@ -46,6 +46,7 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.spi.consensus.EpochInfo;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
+import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.StoreReader;
 import org.tallystick.spi.storage.WriteBatch;
 
@@ -80,6 +81,7 @@ public final class FinalChain {
     private final ReadWriteLock headLock = new ReentrantReadWriteLock();
     private volatile BlockState head;
     private volatile long permissionsHeight;
+    private volatile BlockRanges missingKeyHistory;
 
     private FinalChain(
             LedgerStore store, Genesis genesis, Retention retention, Executor helper, int salt, boolean logsChanges)
@@ -114,6 +116,9 @@ public final class FinalChain {
             }
         }
         permissionsHeight = last.height();
+        missingKeyHistory = StorageException.unlessCorrupt(
+                        () -> Optional.of(KeyHistoryStore.missing(store, last.height())))
+                .orElse(BlockRanges.NONE);
         head = last;
     }
 
@@ -384,6 +389,22 @@ public final class FinalChain {
     /** Returns the blocks that snapshots have skipped, and that are neither backfilled nor pruned yet; lowest first. */
     public List<BlockRange> gaps() {
         return pruner.retained().gaps().list();
+    }
+
+    /** Returns the blocks whose key history this node lacks. Those that it has pruned since its start may be omitted. */
+    public BlockRanges missingKeyHistory() {
+        return missingKeyHistory;
+    }
+
+    /** Stores the rebuilt key history of old blocks; durable on return. May be called while the chain is extended. */
+    void commitKeyHistory(WriteBatch batch) {
+        headLock.readLock().lock(); // excludes the installation of a snapshot
+        try {
+            store.commit(batch);
+            missingKeyHistory = KeyHistoryStore.missing(store, head.height());
+        } finally {
+            headLock.readLock().unlock();
+        }
     }
 
     /** Returns the pruned blocks and the selected {@linkplain #gaps gaps}, as of one moment. */

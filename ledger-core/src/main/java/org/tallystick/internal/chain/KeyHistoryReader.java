@@ -100,7 +100,7 @@ public final class KeyHistoryReader {
         after.ifPresent(this::requireOnChain);
         long head = view.head().height();
         long lowest = KeyHistoryStore.lowest(view.snapshot(), head);
-        BlockRanges gaps = Columns.unexecuted(view.snapshot()).without(0, lowest);
+        BlockRanges gaps = KeyHistoryStore.gaps(view.snapshot()).without(0, lowest);
         long highest = after.map(Cursor::seenHeight).orElse(head);
         // The cursor's own block may have no further change, and one more row shows whether another page follows.
         int maxRows = limit + 2;

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import org.tallystick.api.BlockRange;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.KeyWrite;
 import org.tallystick.internal.index.BlockRanges;
@@ -21,7 +22,7 @@ import org.tallystick.support.ThrottledLogger;
  * row per key and block, which names the key's first page. Writing needs no reads. Stateless.
  *
  * <p>The first page shows where the history starts. From there on, every block has a page unless it is
- * {@linkplain Columns#unexecuted unexecuted}.
+ * in a {@linkplain #gaps gap}.
  */
 final class KeyHistoryStore {
     static final List<ColumnFamily> COLUMNS = List.of(ColumnFamily.KEY_WRITES, ColumnFamily.KEY_INDEX);
@@ -132,6 +133,25 @@ final class KeyHistoryStore {
         return rows;
     }
 
+    /** Returns the blocks without a history that snapshots have skipped, or that an unfinished rebuild has yet to reach. */
+    static BlockRanges gaps(StoreReader store) {
+        RebuiltHistory rebuilt = RebuiltHistory.read(store);
+        return withAllBelow(rebuilt.recordedFrom(), Columns.unexecuted(store)).without(0, rebuilt.end());
+    }
+
+    /** Returns all blocks without a history, also those below its start. */
+    static BlockRanges missing(StoreReader store, long head) {
+        return withAllBelow(lowest(store, head), gaps(store));
+    }
+
+    private static BlockRanges withAllBelow(long height, BlockRanges others) {
+        List<BlockRange> ranges = new ArrayList<>(others.without(0, height).list());
+        if (height > 0) {
+            ranges.add(0, new BlockRange(0, height - 1));
+        }
+        return new BlockRanges(ranges);
+    }
+
     /** Returns the lowest retained block that has a history, or the block after the head if none has. */
     static long lowest(StoreReader store, long head) {
         long low = Columns.Retained.read(store).boundary();
@@ -143,17 +163,17 @@ final class KeyHistoryStore {
         } catch (StorageException e) {
             e.requireCorrupt(); // the histories that do not reach this page remain readable
         }
-        BlockRanges unexecuted = Columns.unexecuted(store);
+        BlockRanges gaps = gaps(store);
         while (low < high) {
             long middle = (low + high) >>> 1;
-            long executed = unexecuted.nextOutside(middle);
+            long executed = gaps.nextOutside(middle);
             if (executed > head || hasFirstPage(store, executed)) {
                 high = middle;
             } else {
                 low = middle + 1;
             }
         }
-        return unexecuted.nextOutside(high);
+        return gaps.nextOutside(high);
     }
 
     /** A corrupt page counts as present, so that a read that reaches it fails. */
@@ -216,5 +236,6 @@ final class KeyHistoryStore {
     /** Removes the entire history, in batches of bounded size. */
     static void clear(LedgerStore store) {
         COLUMNS.forEach(column -> Backup.removeIf(store, column, (key, value) -> true));
+        store.commit(new WriteBatch().delete(ColumnFamily.META, RebuiltHistory.KEY));
     }
 }

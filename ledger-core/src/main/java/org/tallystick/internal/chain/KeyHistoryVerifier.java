@@ -40,7 +40,7 @@ final class KeyHistoryVerifier {
     void run() {
         try {
             long lowest = KeyHistoryStore.lowest(store, head);
-            BlockRanges gaps = Columns.unexecuted(store);
+            BlockRanges gaps = KeyHistoryStore.gaps(store);
             lastGapEnd = gaps.end();
             for (long height = gaps.nextOutside(lowest);
                     height <= head || isCommittedEarly(height);

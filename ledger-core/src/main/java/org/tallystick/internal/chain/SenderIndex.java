@@ -16,7 +16,7 @@ public final class SenderIndex {
         long highest = Math.min(maxHeight, view.head().height());
         long lowest = KeyHistoryStore.lowest(view.snapshot(), view.head().height());
         long lastUnindexed = Math.min(highest, Math.max(0, lowest - 1));
-        for (BlockRange gap : Columns.unexecuted(view.snapshot()).list()) {
+        for (BlockRange gap : KeyHistoryStore.gaps(view.snapshot()).list()) {
             if (gap.from() <= highest) {
                 lastUnindexed = Math.max(lastUnindexed, Math.min(highest, gap.to()));
             }

@@ -125,17 +125,25 @@ public record SnapshotStagingArea(LedgerStore store) {
                 .orElseThrow(() -> new StorageException(StorageException.Kind.CORRUPT, "a " + what + " is missing"));
     }
 
+    /** Removes all staged data. The {@link ScratchStore} in the same column stays. */
     public void clear() {
+        clear(new byte[0], ScratchStore.START);
+        clear(ScratchStore.END, null);
+    }
+
+    void clear(byte[] from, byte[] to) {
         List<byte[]> keys = new ArrayList<>();
         do {
             keys.clear();
-            store.scan(ColumnFamily.SNAPSHOT, new byte[0], null, (key, value) -> {
+            store.scan(ColumnFamily.SNAPSHOT, from, to, (key, value) -> {
                 keys.add(key);
                 return keys.size() < DELETES_PER_BATCH;
             });
             WriteBatch batch = new WriteBatch();
             keys.forEach(key -> batch.delete(ColumnFamily.SNAPSHOT, key));
-            store.commit(batch);
+            if (!keys.isEmpty()) {
+                store.commit(batch);
+            }
         } while (!keys.isEmpty());
     }
 

@@ -91,6 +91,7 @@ final class Remedies {
             own(
                     Cause.HISTORY_GAP,
                     "It fetches them from its peers. If the gap does not shrink, connect a peer that has them."),
+            own(Cause.KEY_HISTORY_GAP, "Run `tallystick store rebuild-history` (LedgerOperations.rebuildHistory)."),
             own(
                     Cause.CONSUMER_GAP,
                     "Rebuild it on a node that has them, or accept the gap with"

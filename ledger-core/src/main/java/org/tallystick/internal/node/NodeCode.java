@@ -10,12 +10,14 @@ import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.internal.chain.ChainView;
+import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.AsyncContractLog;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.execution.CodeConsent;
 import org.tallystick.internal.execution.ContractLog;
 import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.LoadedVersions;
@@ -87,6 +89,17 @@ final class NodeCode {
                     .ifPresent(code -> warnIfEdited(copy, code));
         }
         return contracts;
+    }
+
+    /** Returns contracts for executing old blocks again. They log nothing, and include the predecessors of the active versions. */
+    ContractResolver forReplay(LedgerStore store, FinalChain chain) {
+        CodeConsent replayConsent = new ReplayConsent(consent.with(store), store);
+        try (ChainView view = chain.view()) {
+            replayConsent.learnActiveVersions(view::state);
+        }
+        LoadedVersions loaded = new LoadedVersions(
+                config.genesis(), replayConsent, config.code().loader());
+        return new ContractResolver(config.genesis(), config.contracts(), loaded, config.verifier());
     }
 
     /** Warns a developer who has edited a contract and restarted that the edited code does not run. */

@@ -217,6 +217,7 @@ public final class NodeFactory {
                 chainId,
                 self,
                 runtime.random());
+        Backup.discardForeignKeyHistory(store, self.key());
         chain = FinalChain.open(
                 store,
                 genesis,
@@ -225,7 +226,7 @@ public final class NodeFactory {
                 runtime.random().nextInt(),
                 supervisor.recent().isEnabled());
         divergences = new DivergenceStore(store);
-        Backup.discardForeignKeyHistory(store, self.key());
+
         contracts = supervisor.code().load(store, chain.head(), runtime);
         opened.add(contracts);
         clock = new LedgerClock(runtime, () -> chain.head().header().timestamp());
@@ -627,6 +628,14 @@ public final class NodeFactory {
                 contracts,
                 new QueryService(runtime, chain, contracts, mempool, submissions, repairer::scheduleFullCheck),
                 new BackupService(runtime, lifecycle, chain, config.nodeKey(), repairer::repair),
+                new HistoryRebuilder(
+                        genesis,
+                        runtime,
+                        lifecycle,
+                        store,
+                        chain,
+                        retention.keepsAllBlocks(),
+                        () -> new BlockValidator(chainId, supervisor.code().forReplay(store, chain), validator)),
                 health,
                 peers,
                 permissioning,

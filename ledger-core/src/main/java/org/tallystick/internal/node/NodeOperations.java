@@ -90,6 +90,11 @@ final class NodeOperations implements LedgerOperations {
     }
 
     @Override
+    public CompletableFuture<Void> rebuildHistory() {
+        return supervisor.change(parts -> parts.historyRebuilder().rebuild());
+    }
+
+    @Override
     public CompletableFuture<PruneResult> prune() {
         return prune(supervisor.retention());
     }

@@ -59,6 +59,7 @@ record NodeParts(
         ContractResolver contracts,
         QueryService queries,
         BackupService backups,
+        HistoryRebuilder historyRebuilder,
         HealthMonitor health,
         PeerNetwork peerNetwork,
         NodePermissioning permissioning,

@@ -643,6 +643,7 @@ public final class NodeSupervisor {
                 .findAny();
         findings.addAll(parts.chain().consumers().gaps(skipped, parts.repairer().unavailable()));
         findings.addAll(parts.quotaFindings());
+        parts.historyRebuilder().finding().ifPresent(findings::add);
         parts.divergences().warnings().forEach(block -> findings.add(Findings.unreproduced(block)));
         List<String> warnings = new ArrayList<>(parts.store().warnings());
         warnings.addAll(meters.rejections.warnings());

@@ -40,7 +40,8 @@ final class RemovalHistory implements AccountRemovals.History {
         if (cached != null && cached.lastRemoval().equals(lastRemoval)) {
             return completedFuture(Optional.of(cached.organisations()));
         }
-        HistoryQuery<Long> query = HistoryQuery.of(accounts, account).limit(HistoryQuery.MAX_LIMIT);
+        HistoryQuery<Long> query =
+                HistoryQuery.of(accounts, account).limit(HistoryQuery.MAX_LIMIT).allowPartial();
         return read(query, new Admissions()).thenApply(seen -> {
             if (seen.isTruncated && seen.ended < removals) {
                 return Optional.empty();

@@ -67,6 +67,8 @@ record ReplayConsent(CodeConsent direct, LedgerStore store) implements CodeConse
             active.code()
                     .ifPresent(code -> RegistryState.approvers(registry, code)
                             .map(approvers -> new Learned(active.version(), active.since(), code, approvers))
+                            .filter(learned -> learnedAfter(active.name(), active.version())
+                                    .isEmpty())
                             .ifPresent(learned -> persist(active.name(), learned, registry)));
         }
     }

@@ -41,6 +41,9 @@ final class HistoryCommand implements Remote {
     @Option(names = "--after", paramLabel = "CURSOR", description = "Continue after an earlier page.")
     private String after;
 
+    @Option(names = "--partial", description = "List the changes even if this node lacks those of some blocks.")
+    private boolean allowsPartial;
+
     @Mixin
     private AsOfOption asOfOption;
 
@@ -56,7 +59,9 @@ final class HistoryCommand implements Remote {
         HistoryQuery<Bytes> query = HistoryQuery.encoded(decoder.schema().contract(), table.name(), key)
                 .limit(limit);
         Optional<AsOf> asOf = asOfOption.value();
-        return asOf.isPresent() ? valueAsOf(node, query, asOf.get()) : page(node, query);
+        return asOf.isPresent()
+                ? valueAsOf(node, query, asOf.get())
+                : page(node, allowsPartial ? query.allowPartial() : query);
     }
 
     private Reply valueAsOf(RunningNode node, HistoryQuery<Bytes> query, AsOf asOf) throws MalformedException {
@@ -102,9 +107,7 @@ final class HistoryCommand implements Remote {
             lines.add(lineOf(change, row.text(), printer.accounts()));
             documents.add(documentOf(change, row.json()));
         }
-        page.gaps()
-                .forEach(gap ->
-                        lines.add("This node has no changes from " + gap + ", which it skipped with a snapshot."));
+        page.gaps().forEach(gap -> lines.add("This node has no changes from " + gap + "."));
         lines.addAll(notesOn(page));
         Reply reply = Reply.ok(String.join("\n", lines))
                 .with("changes", documents)

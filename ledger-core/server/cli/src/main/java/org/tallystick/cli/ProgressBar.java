@@ -47,7 +47,8 @@ final class ProgressBar implements AutoCloseable {
         draw(text);
     }
 
-    private void draw(String text) {
+    /** Replaces the line with another text. */
+    void draw(String text) {
         terminal.print("\r" + text + " ".repeat(Math.max(0, width - text.length())));
         terminal.flush();
         width = text.length();

@@ -37,6 +37,8 @@ import picocli.CommandLine.Parameters;
             StoreCommands.Restore.class,
             StoreCommands.Verify.class,
             StoreCommands.Repair.class,
+            RebuildHistoryCommand.class,
+            RebuildHistoryCommand.Await.class,
             PruneCommand.class
         })
 final class StoreCommands {

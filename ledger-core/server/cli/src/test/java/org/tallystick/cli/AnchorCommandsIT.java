@@ -216,7 +216,9 @@ class AnchorCommandsIT {
     @Test
     void aNodeFromASnapshotAnchorsWhatCameLater() {
         cluster.start(
-                NEWCOMER, node -> node.checkpoint(cluster.node(0).governance().checkpoint()));
+                NEWCOMER,
+                node -> node.snapshotSyncAbove(1)
+                        .checkpoint(cluster.node(0).governance().checkpoint()));
         cluster.awaitHeight(cluster.node(0).head().height(), NEWCOMER);
         Receipt later = write(2, "later");
         anchorUpTo(later.height());

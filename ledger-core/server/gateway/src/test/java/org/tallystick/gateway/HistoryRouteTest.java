@@ -122,6 +122,24 @@ class HistoryRouteTest extends GatewayFixture {
                 .toList();
     }
 
+    @Test
+    void aHistoryThatReachesAGapFailsUnlessItMayBePartial() throws Exception {
+        paintTwiceAndScrap();
+        for (int i = 0; i < Retention.MIN_BLOCKS; i++) {
+            Town.call(ledger, new Garage.Paint(8, "green"));
+        }
+        Town.call(ledger, new Garage.Paint(7, "black"));
+        ledger.operations().prune(Retention.ofBlocks(Retention.MIN_BLOCKS)).join();
+
+        assertThat(outcome(get(CARS + "?key=7"))).isEqualTo("410 PRUNED");
+        assertThat(get(CARS + "?key=7").body()).contains("partial=true");
+        JsonNode partial = json(get(CARS + "?key=7&partial=true"));
+        assertThat(partial.get("changes")).hasSize(1);
+        assertThat(partial.get("truncated").asBoolean()).isTrue();
+        assertThat(json(get(CARS + "?key=8&limit=3")).get("changes")).hasSize(3);
+        assertThat(outcome(get(CARS + "?key=7&partial=yes"))).isEqualTo("400 MALFORMED");
+    }
+
     private static String withKey(String path, String key) {
         return path + "?key=" + URLEncoder.encode(key, StandardCharsets.UTF_8);
     }

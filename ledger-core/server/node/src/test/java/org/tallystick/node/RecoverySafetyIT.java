@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Health;
+import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.KeyChange;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
@@ -256,7 +257,10 @@ class RecoverySafetyIT {
         AccountClient account = node.account(key);
         TokenContract.Holding holding =
                 new TokenContract.Holding(TokenContract.assetId(account.id(), "EUR"), account.id());
-        return node.history(new TokenContract().balances(), holding).join().changes();
+        return node.history(
+                        HistoryQuery.of(new TokenContract().balances(), holding).allowPartial())
+                .join()
+                .changes();
     }
 
     private void assertReadableAndProvable(Ledger node, List<Receipt> receipts) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.api.bootstrap.LedgerStores;
@@ -126,7 +127,10 @@ class BackupTest {
         restore(file, restored);
         TokenContract.Holding unused = new TokenContract.Holding(Hash.ZERO, new AccountId(Hash.ZERO));
         try (Ledger ledger = solo.storage(restored).open()) {
-            return ledger.history(new TokenContract().balances(), unused).join().isTruncated();
+            return ledger.history(HistoryQuery.of(new TokenContract().balances(), unused)
+                            .allowPartial())
+                    .join()
+                    .isTruncated();
         }
     }
 

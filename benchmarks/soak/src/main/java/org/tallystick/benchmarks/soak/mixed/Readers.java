@@ -44,7 +44,7 @@ final class Readers {
             this::queryBalance,
             node -> anyStore(node).get(anyKey()).join(),
             node -> anyStore(node).list("", PAGE).join(),
-            node -> anyStore(node).history(anyKey()).join(),
+            this::readHistory,
             this::proveBalance,
             this::proveOldBlock,
             this::proveTransfer,
@@ -70,6 +70,12 @@ final class Readers {
     void next() throws IOException {
         long number = sent++;
         requests.get((int) (number % requests.size())).send((int) (number / requests.size() % ledgers.size()));
+    }
+
+    private Object readHistory(int node) {
+        return ledgers.get(node)
+                .history(anyStore(node).historyQuery(anyKey()).allowPartial())
+                .join();
     }
 
     private KeyValueStore anyStore(int node) {

@@ -274,7 +274,8 @@ final class SimCatchUp {
         var query = HistoryQuery.of(
                         new TokenContract().balances(),
                         new TokenContract.Holding(TokenContract.assetId(owner, "SIM"), owner))
-                .limit(HistoryQuery.MAX_LIMIT);
+                .limit(HistoryQuery.MAX_LIMIT)
+                .allowPartial();
         return cluster.await(node, ledger -> ledger.history(query));
     }
 

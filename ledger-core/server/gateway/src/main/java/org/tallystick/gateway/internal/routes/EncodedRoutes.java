@@ -228,7 +228,8 @@ public final class EncodedRoutes {
         String table = request.parameters().get("name");
         HistoryQuery<Bytes> query = CanonicalReader.whole(
                 request.takeBytes(), "request", in -> WireCodec.readHistoryQuery(in, contract, table));
-        WireCodec.HistoryAnswer answer = ledger.history(query)
+        WireCodec.HistoryAnswer answer = ledger.history(
+                        query.allowPartial()) // the client checks the gaps, and may ask another gateway
                 .thenApply(page -> new WireCodec.HistoryAnswer(Optional.of(page), false, ""))
                 .exceptionally(thrown -> {
                     Throwable cause = Throwables.unwrap(thrown);

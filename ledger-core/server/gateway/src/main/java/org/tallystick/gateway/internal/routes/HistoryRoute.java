@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 import org.tallystick.api.AsOf;
 import org.tallystick.api.HistoryMismatchException;
 import org.tallystick.api.HistoryQuery;
@@ -35,6 +36,7 @@ public final class HistoryRoute {
     private static final String ENCODED_KEY = "encodedKey";
     private static final String HEIGHT = "height";
     private static final String TIME = "time";
+    private static final String PARTIAL = "partial";
 
     private final Ledger ledger;
     private final ActiveSchemas schemas;
@@ -46,10 +48,12 @@ public final class HistoryRoute {
 
     public List<Route> routes() {
         return List.of(
-                get("", "after", "limit")
+                get("", "after", "limit", PARTIAL)
                         .id("history")
                         .summary("The changes of one key of a table, newest first")
                         .describedForEach(ContractMember.TABLE)
+                        .describeParameter(
+                                PARTIAL, "true to accept a page that reaches blocks whose changes the node lacks")
                         .respondJson(KeyHistoryDocument.class, request -> history(request.parameters())),
                 get("/value", HEIGHT, TIME)
                         .id("valueAsOf")
@@ -60,9 +64,10 @@ public final class HistoryRoute {
                         .respondJson(ValueAsOfDocument.class, request -> valueAsOf(request.parameters())));
     }
 
-    private static Route.RouteBuilder get(String suffix, String first, String second) {
+    private static Route.RouteBuilder get(String suffix, String... parameters) {
         return Route.get("/v1/contracts/{contract}/history/{name}" + suffix)
-                .query(KEY, ENCODED_KEY, first, second)
+                .query(Stream.concat(Stream.of(KEY, ENCODED_KEY), Stream.of(parameters))
+                        .toArray(String[]::new))
                 .describeParameter(
                         KEY, "The key: JSON for a record or a list, otherwise unquoted. A single value has none")
                 .describeParameter(ENCODED_KEY, "Instead of key: its canonical encoding in hexadecimal")
@@ -98,7 +103,12 @@ public final class HistoryRoute {
 
     private KeyHistoryDocument history(RequestParameters parameters) throws MalformedException {
         long limit = parameters.number("limit", 1, HistoryQuery.MAX_LIMIT).orElse((long) HistoryQuery.DEFAULT_LIMIT);
-        HistoryQuery<Bytes> first = queryIn(parameters).limit((int) limit);
+        HistoryQuery<Bytes> whole = queryIn(parameters).limit((int) limit);
+        HistoryQuery<Bytes> first = switch (parameters.find(PARTIAL).orElse("false")) {
+            case "true" -> whole.allowPartial();
+            case "false" -> whole;
+            default -> throw HttpProblem.malformed("partial must be true or false");
+        };
         Optional<String> after = parameters.find("after");
         after.ifPresent(this::requireReached);
         KeyHistory<Bytes> page = read(after.map(first::after).orElse(first));

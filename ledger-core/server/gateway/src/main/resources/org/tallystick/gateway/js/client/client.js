@@ -493,11 +493,13 @@ export class Client {
    * @param {string} contract
    * @param {string} tableName
    * @param {unknown} [key] undefined for a single value
-   * @param {{after?: string, limit?: number}} [options] the `next` of the page before, and the maximum number of changes
+   * @param {{after?: string, limit?: number, partial?: boolean}} [options] the `next` of the page before, the maximum
+   *   number of changes, and whether changes may be missing
    * @returns {Promise<KeyHistory>}
+   * @throws {LedgerError} PRUNED if the page reaches blocks whose changes the gateway lacks, unless it may be partial
    */
-  history(contract, tableName, key, { after, limit } = {}) {
-    return this.#history(contract, tableName, key, '', { after, limit });
+  history(contract, tableName, key, { after, limit, partial } = {}) {
+    return this.#history(contract, tableName, key, '', { after, limit, partial: partial ? 'true' : undefined });
   }
 
   /**

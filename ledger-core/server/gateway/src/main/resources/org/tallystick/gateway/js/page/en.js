@@ -331,6 +331,7 @@ export const EN = {
   'cause.CONSENSUS_DELAYED': 'Consensus delayed',
   'cause.CANNOT_SYNC': 'Cannot sync',
   'cause.HISTORY_GAP': 'History gap',
+  'cause.KEY_HISTORY_GAP': 'Key history gap',
   'cause.CONSUMER_GAP': 'Missed events',
   'cause.KEY_UNAVAILABLE': 'Key unavailable',
   'cause.MINORITY_THRESHOLD': 'Decisions need no majority',
@@ -485,7 +486,10 @@ export const EN = {
   'history.newest': 'Newest changes',
   'history.none': 'This key was never written.',
   'history.complete': 'There are no older changes.',
-  'history.gap': 'This node skipped blocks {from} to {to} with a snapshot, and has no changes from them.',
+  'history.incomplete':
+    'This node lacks part of this history. Use another node or, if this one retains all blocks, ask its operator to run: tallystick store rebuild-history',
+  'history.showPartial': 'Show the changes that this node has',
+  'history.gap': 'This node has no changes from blocks {from} to {to}.',
   'history.truncated':
     'This node has no changes from before block {block}. Older changes may exist; use a node that retains all blocks.',
 

@@ -340,6 +340,7 @@ export const NL = {
   'cause.CONSENSUS_DELAYED': 'Consensus vertraagd',
   'cause.CANNOT_SYNC': 'Kan niet bijwerken',
   'cause.HISTORY_GAP': 'Blokken ontbreken',
+  'cause.KEY_HISTORY_GAP': 'Wijzigingen ontbreken',
   'cause.CONSUMER_GAP': 'Gebeurtenissen gemist',
   'cause.KEY_UNAVAILABLE': 'Sleutel onbereikbaar',
   'cause.MINORITY_THRESHOLD': 'Besluiten zonder meerderheid',
@@ -495,7 +496,10 @@ export const NL = {
   'history.newest': 'Nieuwste wijzigingen',
   'history.none': 'Deze sleutel is nooit geschreven.',
   'history.complete': 'Er zijn geen oudere wijzigingen.',
-  'history.gap': 'Deze node sloeg blok {from} tot en met {to} over met een snapshot en mist de wijzigingen daarin.',
+  'history.incomplete':
+    'Deze node mist een deel van deze geschiedenis. Gebruik een andere node. Bewaart deze alle blokken, dan herstelt de beheerder haar met: tallystick store rebuild-history',
+  'history.showPartial': 'Toon de wijzigingen die deze node heeft',
+  'history.gap': 'Deze node mist de wijzigingen in blok {from} tot en met {to}.',
   'history.truncated':
     'Deze node heeft geen wijzigingen van vóór blok {block}. Er kunnen oudere zijn; gebruik een node die alle blokken bewaart.',
 

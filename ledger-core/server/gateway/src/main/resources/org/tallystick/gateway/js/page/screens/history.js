@@ -23,10 +23,11 @@ const PAGE_SIZE = 20;
  * @param {unknown} [key] without one, the screen asks for it
  * @param {string} [after]
  */
-export function historyPath(contract, name, key, after) {
+export function historyPath(contract, name, key, after, partial = false) {
   const query = new URLSearchParams({
     ...(key !== undefined && { key: JSON.stringify(key) }),
     ...(after && { after }),
+    ...(partial && { partial: 'true' }),
   });
   return `contracts/${contract}/${name}/history?${query}`.replace(/\?$/, '');
 }
@@ -129,22 +130,33 @@ function ending({ changes, next, truncated, recordedFrom }, pathAfter, isFirstPa
  * @param {string} name
  * @param {unknown} key
  * @param {string | undefined} after
+ * @param {boolean} partial whether the reader has asked for a history with gaps
  */
-async function currentPage(contract, name, key, after) {
-  const page = await session.client.history(contract, name, key, { after, limit: PAGE_SIZE });
+async function currentPage(contract, name, key, after, partial) {
+  const page = await session.client.history(contract, name, key, { after, limit: PAGE_SIZE, partial }).catch((error) => {
+    if (error.reason !== 'PRUNED') {
+      throw error;
+    }
+  });
+  if (!page) {
+    return [
+      note('warn', t('history.incomplete')),
+      el('p', link(historyPath(contract, name, key, after, true), t('history.showPartial'))),
+    ];
+  }
   const schema = await session.client.schema(contract);
   await lookUpAssetsIn([key, page.changes]);
   return [
     key !== undefined && facts([t('history.key'), show(schema, tableOf(schema, name).key, key)]),
-    after && el('p', link(historyPath(contract, name, key), t('history.newest'))),
+    after && el('p', link(historyPath(contract, name, key, undefined, partial), t('history.newest'))),
     ...page.gaps.map((gap) => note('warn', phrase('history.gap', gap))),
     page.changes.length > 0 && changesTable(schema, name, page.changes, key),
-    ending(page, (next) => historyPath(contract, name, key, next), !after),
+    ending(page, (next) => historyPath(contract, name, key, next, partial), !after),
   ];
 }
 
 /**
- * @param {AddressParameters} parameters `key` as JSON, and `after`
+ * @param {AddressParameters} parameters `key` as JSON, `after` and `partial`
  * @param {string} contract
  * @param {string} name of a table
  * @returns {Promise<Screen>}
@@ -153,8 +165,9 @@ export async function historyScreen(parameters, contract, name) {
   const schema = await session.client.schema(contract);
   const isSingleValue = tableOf(schema, name).key.type === 'nothing';
   const key = isSingleValue ? undefined : parseKey(parameters.key);
+  const partial = parameters.partial === 'true';
   const changes =
-    (isSingleValue || key !== undefined) && (await live(() => currentPage(contract, name, key, parameters.after)));
+    (isSingleValue || key !== undefined) && (await live(() => currentPage(contract, name, key, parameters.after, partial)));
   const form = !isSingleValue && keyForm(schema, name);
   return {
     title: `${t('history.title')}: ${title(schema, name)}`,
