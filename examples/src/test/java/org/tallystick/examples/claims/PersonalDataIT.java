@@ -125,7 +125,7 @@ class PersonalDataIT extends CustodianClusterFixture {
     }
 
     @Test
-    void expiredDataIsErasedUnlessFrozenEvenIfACustodiansClockIsSetBack() {
+    void expiredDataIsErasedUnlessFrozenAndASlowCustodianWaitsButServesNothingExpired() {
         Hash goes = claim(0);
         Hash frozen = claim(0);
         call(COURT, new SetHold(frozen, "case 12", true));
@@ -135,8 +135,10 @@ class PersonalDataIT extends CustodianClusterFixture {
         assertThatThrownBy(() -> cluster.decide(new Erase(List.of(frozen)))).hasMessageContaining("UnderLegalHold");
         later(Duration.ofDays(8 * 365), TOWN, NEIGHBOUR);
         open(ARCHIVE);
-        awaitMissing(1);
-        assertThat(file(ARCHIVE, goes)).isEmpty();
+        awaitMissing(1, "archive");
+        until(() -> node(ARCHIVE).health().describe().contains("has not ended by this node's clock"));
+        assertThat(file(ARCHIVE, goes)).isPresent();
+        assertThatThrownBy(() -> read(ARCHIVE, goes)).hasMessageContaining("erased");
         assertThat(node(ARCHIVE)
                         .attachments()
                         .read(frozen, id(PARENT), "")
@@ -146,6 +148,9 @@ class PersonalDataIT extends CustodianClusterFixture {
         assertThatThrownBy(() -> read(ARCHIVE, frozen))
                 .as("the grant has ended")
                 .hasMessageContaining("may not read");
+        later(Duration.ofDays(8 * 365), TOWN, NEIGHBOUR, ARCHIVE);
+        awaitMissing(1);
+        assertThat(file(ARCHIVE, goes)).isEmpty();
         call(COURT, new SetHold(frozen, "case 12", false));
         awaitMissing(2);
     }

@@ -82,7 +82,7 @@ final class AttachmentReader {
 
     /** Runs after no custodian has delivered the attachment. */
     private CompletableFuture<OpenAttachment> openLastResort() {
-        if (!context.mirror().mayHave(commitment)) {
+        if (!mayBeInMirror()) {
             return failedFuture(noCopy());
         }
         return context.lease().whenCurrent().thenApply(current -> {
@@ -96,8 +96,14 @@ final class AttachmentReader {
         });
     }
 
+    /** A node that no class has listed never opens its mirror. */
+    private boolean mayBeInMirror() {
+        return context.mirror().mayHave(commitment)
+                && context.registry().duties().confirmed().isPresent();
+    }
+
     private LedgerException noCopy() {
-        if (mayExistElsewhere || context.mirror().mayHave(commitment) || mayHaveOwnCopy()) {
+        if (mayExistElsewhere || mayBeInMirror() || mayHaveOwnCopy()) {
             return new LedgerBusyException("no custodian delivered the attachment " + failures);
         }
         context.registry().requireReader(commitment, permission.reader(), permission.purpose()); // unless just erased

@@ -126,7 +126,7 @@ final class AttachmentRegistryClient implements CustodianStore.Registry {
 
     /** Returns the entry if the account currently has read access; otherwise throws {@link RevertedException} with the reason. */
     Registration requireReader(Hash commitment, AccountId reader, String purpose) {
-        return link.query(new RequireReader(commitment, reader, purpose, CustodianClock.accessTime(link)));
+        return link.query(new RequireReader(commitment, reader, purpose, CustodianClock.accessTime(link, self())));
     }
 
     /** Empty unless the attachment is registered, not erased, and in a class for which this node is a custodian. */

@@ -106,7 +106,7 @@ public final class AttachmentService implements CustodianService {
                     owner,
                     recorded,
                     lastCopies::isAnyMissingFrom,
-                    () -> CustodianClock.accessTime(link));
+                    () -> CustodianClock.accessTime(link, self));
             return new AttachmentService(setup, store, link, runtime, verifier);
         } catch (StoreLossException loss) {
             String then = setup.mirror().isPresent() ? ". It then copies the attachments back from its mirror" : "";

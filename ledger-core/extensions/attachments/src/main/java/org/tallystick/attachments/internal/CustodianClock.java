@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import org.tallystick.model.PublicKey;
 import org.tallystick.spi.attachments.AttachmentLink;
 import org.tallystick.spi.storage.AttachmentStore;
 
@@ -62,12 +63,14 @@ final class CustodianClock {
         }
     }
 
-    /** Returns the time for read grants and the access log. A sole validator's corrected clock overrules ledger time. */
-    static Instant accessTime(AttachmentLink link) {
-        return isSoleValidator(link) ? earlier(link.now(), link.hostTime()) : link.now();
+    /** Returns the time for read grants and the access log. Only the sole validator's own clock overrules ledger time. */
+    static Instant accessTime(AttachmentLink link, PublicKey self) {
+        boolean setsLedgerTime = link.validators().validators().stream()
+                .allMatch(validator -> validator.node().key().equals(self));
+        return setsLedgerTime ? earlier(link.now(), link.hostTime()) : link.now();
     }
 
-    private static boolean isSoleValidator(AttachmentLink link) {
+    private static boolean hasSoleValidator(AttachmentLink link) {
         return link.validators().size() == 1;
     }
 
@@ -77,7 +80,7 @@ final class CustodianClock {
 
     /** Returns a time that has passed both on the ledger and on this host. */
     Instant elapsed() {
-        return earlier(link.now(), isSoleValidator(link) ? settledHostTime() : link.hostTime());
+        return earlier(link.now(), hasSoleValidator(link) ? settledHostTime() : link.hostTime());
     }
 
     private synchronized Instant settledHostTime() {
@@ -125,7 +128,7 @@ final class CustodianClock {
         boolean isRecent = saved.filter(last -> last.jumpedTo() == now.jumpedTo()
                         && Math.abs(now.trusted() - last.trusted()) < SAVE_INTERVAL_MS)
                 .isPresent();
-        if (isSoleValidator(link) && !isRecent) {
+        if (hasSoleValidator(link) && !isRecent) {
             store.files().requireVolume();
             store.volume()
                     .write(

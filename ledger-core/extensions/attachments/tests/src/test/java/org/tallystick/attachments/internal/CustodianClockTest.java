@@ -49,7 +49,8 @@ class CustodianClockTest {
         link.hostClock = Optional.of(NOW);
 
         assertElapsed(NOW);
-        assertThat(CustodianClock.accessTime(link)).isEqualTo(NOW);
+        assertThat(CustodianClock.accessTime(link, ScriptedLink.SELF.publicKey()))
+                .isEqualTo(NOW);
     }
 
     @Test
@@ -99,6 +100,7 @@ class CustodianClockTest {
 
         link.hostClock = Optional.of(NOW);
         assertElapsed(NOW);
-        assertThat(CustodianClock.accessTime(link)).isEqualTo(FAR_AHEAD);
+        assertThat(CustodianClock.accessTime(link, ScriptedLink.SELF.publicKey()))
+                .isEqualTo(FAR_AHEAD);
     }
 }
