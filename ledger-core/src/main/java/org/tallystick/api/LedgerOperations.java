@@ -38,7 +38,9 @@ public interface LedgerOperations {
      *
      * @return fails with {@link LedgerException} if the node lacks a block, or cannot reproduce it
      */
-    CompletableFuture<Void> rebuildHistory();
+    default CompletableFuture<Void> rebuildHistory() {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("this ledger has no stored blocks"));
+    }
 
     /** Calls {@link #prune(Retention)} with this node's own policy. */
     CompletableFuture<PruneResult> prune();

@@ -133,7 +133,8 @@ function ending({ changes, next, truncated, recordedFrom }, pathAfter, isFirstPa
  * @param {boolean} partial whether the reader has asked for a history with gaps
  */
 async function currentPage(contract, name, key, after, partial) {
-  const page = await session.client.history(contract, name, key, { after, limit: PAGE_SIZE, partial }).catch((error) => {
+  const options = { after, limit: PAGE_SIZE, partial };
+  const page = await session.client.history(contract, name, key, options).catch((error) => {
     if (error.reason !== 'PRUNED') {
       throw error;
     }
