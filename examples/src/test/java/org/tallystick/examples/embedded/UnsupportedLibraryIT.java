@@ -76,7 +76,7 @@ class UnsupportedLibraryIT {
         for (Path jar : List.of(OLD_ROCKSDB, unnamed)) {
             String output = run(jar);
             for (String use : List.of("embedded", "builder", "verify", "prune")) {
-                assertThat(output).containsPattern(use + ": RocksDB 10.1.3 .*needs 10.4.2 or later");
+                assertThat(output).containsPattern(use + ": RocksDB 10.1.3 .*needs 11.8.1 or later");
             }
         }
 

@@ -26,11 +26,11 @@ import org.tallystick.model.LedgerException;
  * @param probes for each module, a pattern of its artifact id and a class that every version of it has
  */
 public record HostLibrary(String name, String recommended, String minimum, List<Gap> gaps, Map<String, String> probes) {
-    /** Stores have table format 7, which older versions report as corruption. */
+    /** It has written the existing stores. Older versions can report its files as corrupt, even if they know table format 7. */
     public static final HostLibrary ROCKSDB = new HostLibrary(
             "RocksDB",
             "org.rocksdb:rocksdbjni:11.8.1",
-            "10.4.2",
+            "11.8.1",
             List.of(),
             Map.of("rocksdbjni", "org/rocksdb/RocksDB"));
 

@@ -22,7 +22,7 @@ class HostLibraryTest {
     void aRefusalNamesBothVersionsAndTheRemedies() {
         assertThatThrownBy(() -> HostLibrary.ROCKSDB.require("10.1.3"))
                 .isInstanceOf(LedgerException.class)
-                .hasMessage("RocksDB 10.1.3 is not supported. Tallystick needs 10.4.2 or later. In Maven, declare"
+                .hasMessage("RocksDB 10.1.3 is not supported. Tallystick needs 11.8.1 or later. In Maven, declare"
                         + " org.rocksdb:rocksdbjni:11.8.1 in <dependencyManagement>; in Gradle, add"
                         + " implementation(\"org.rocksdb:rocksdbjni:11.8.1!!\")");
     }

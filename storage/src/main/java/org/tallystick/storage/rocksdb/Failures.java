@@ -15,9 +15,9 @@ final class Failures {
     private static final Pattern PATH = Pattern.compile("\\S*[/\\\\]\\S*");
     private static final Pattern DATABASE_FILE = Pattern.compile("[/\\\\](\\d+\\.(?:sst|log)|MANIFEST-\\d+)\\b");
 
-    /** RocksDB also reports a format, a manifest entry or a compression that it does not know as corruption. */
-    private static final Pattern UNSUPPORTED =
-            Pattern.compile("(?i)unsupported|not supported|unknown (?:\\w+ )?tag|unknown checksum type");
+    /** RocksDB also reports a format, a block layout, a manifest entry or a compression that it does not know as corruption. */
+    private static final Pattern UNSUPPORTED = Pattern.compile(
+            "(?i)unsupported|not supported|unknown (?:\\w+ )?tag|unknown checksum type|bad block contents");
 
     private Failures() {}
 

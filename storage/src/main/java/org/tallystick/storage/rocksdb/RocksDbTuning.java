@@ -19,7 +19,7 @@ final class RocksDbTuning {
     private static final double BLOOM_BITS_PER_KEY = 10;
     private static final int FILES_TO_MERGE = 16;
 
-    /** Fixed, so that every supported version of RocksDB reads what a newer one has written. */
+    /** Fixed, so that a newer RocksDB on the class path does not change the format of the store. */
     private static final int TABLE_FORMAT = 7;
 
     /**

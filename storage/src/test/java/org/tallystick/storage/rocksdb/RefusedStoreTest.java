@@ -156,6 +156,7 @@ class RefusedStoreTest {
     @ParameterizedTest
     @CsvSource({
         "Corruption, Corrupt or unsupported format_version: 7, WRONG_SCHEMA",
+        "Corruption, bad block contents, WRONG_SCHEMA",
         "Corruption, VersionEdit: unknown tag, WRONG_SCHEMA",
         "Corruption, Unsupported compression method or corrupted compressed block contents: LZ4, WRONG_SCHEMA",
         "NotSupported, Unsupported compression method for this build: LZ4, WRONG_SCHEMA",
