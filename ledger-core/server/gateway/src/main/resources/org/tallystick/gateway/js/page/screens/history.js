@@ -168,7 +168,8 @@ export async function historyScreen(parameters, contract, name) {
   const key = isSingleValue ? undefined : parseKey(parameters.key);
   const partial = parameters.partial === 'true';
   const changes =
-    (isSingleValue || key !== undefined) && (await live(() => currentPage(contract, name, key, parameters.after, partial)));
+    (isSingleValue || key !== undefined) &&
+    (await live(() => currentPage(contract, name, key, parameters.after, partial)));
   const form = !isSingleValue && keyForm(schema, name);
   return {
     title: `${t('history.title')}: ${title(schema, name)}`,
