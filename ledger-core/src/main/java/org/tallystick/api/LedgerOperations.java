@@ -36,7 +36,7 @@ public interface LedgerOperations {
      * gap. The node keeps running, and needs disk space for a second state. {@link Health.Cause#KEY_HISTORY_GAP} shows the progress.
      * Concurrent calls share one run. If the node stops, the next call continues it.
      *
-     * @return fails with {@link LedgerException} if the node lacks a block, or cannot reproduce it
+     * @return fails with {@link org.tallystick.model.LedgerException} if the node lacks a block, or cannot reproduce it
      */
     default CompletableFuture<Void> rebuildHistory() {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("this ledger has no stored blocks"));

@@ -296,7 +296,7 @@ public final class BlockProcessor {
         return tree.find(block).flatMap(validator.contracts()::missingAfter).isPresent();
     }
 
-    /** See {@link ContractResolver#canReplayUpTo}. */
+    /** See {@link org.tallystick.internal.execution.ContractResolver#canReplayUpTo}. */
     boolean canReplayUpTo(BlockState head, StateReads later) {
         return validator.contracts().canReplayUpTo(head, later);
     }
