@@ -22,10 +22,11 @@ export const TYPES = {
 /**
  * @param {string} reason
  * @param {number} [status]
+ * @param {Record<string, unknown>} [values]
  * @returns {never}
  */
-export function fail(reason, status) {
-  throw new LedgerError(reason, reason, { status });
+export function fail(reason, status, values) {
+  throw new LedgerError(reason, reason, { status, values });
 }
 
 /**
@@ -46,7 +47,7 @@ export async function fakeClient(operations) {
     readOrder: async (/** @type {Step[]} */ steps) => ({ hash: await hashOfSteps(steps), steps }),
     app: async (/** @type {string} */ operation, /** @type {object} */ fields) => {
       if (operation === 'AboutKit') {
-        return { organisation: 'Assen', responsible: 'Assen', now: SERVER_TIME };
+        return operations.AboutKit?.(fields) ?? { organisation: 'Assen', responsible: 'Assen', now: SERVER_TIME };
       }
       sent.push({ operation, fields });
       return operations[operation](fields);

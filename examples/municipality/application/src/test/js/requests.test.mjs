@@ -87,3 +87,33 @@ test("after a write that came too late, the next one goes by the server's clock 
   await sendWrite(client, 'Pay', {});
   assert.equal(Date.parse(client.sent[2].fields.validUntil) - Date.parse(SERVER_TIME), 5 * 60_000);
 });
+
+/** A server whose ledger time stands still until the test sets it. */
+async function stoppedLedger() {
+  const ledger = { now: Date.parse(SERVER_TIME) };
+  const client = await fakeClient({
+    AboutKit: () => ({ organisation: 'Assen', now: new Date(ledger.now).toISOString() }),
+    Pay: ({ validUntil }) => {
+      const left = Date.parse(validUntil) - ledger.now;
+      return (left >= 0 && left <= 10 * 60_000) || fail('RequestExpired', 422, { now: ledger.now });
+    },
+  });
+  return { ledger, client };
+}
+
+test('a write that a jump of ledger time has overtaken is signed again with the same number', async () => {
+  const { ledger, client } = await stoppedLedger();
+  await sendWrite(client, 'Pay', {});
+  ledger.now += 30 * 86_400_000;
+  assert.equal(await sendWrite(client, 'Pay', {}), true);
+  assert.equal(client.sent[2].fields.number, client.sent[1].fields.number);
+});
+
+test('statements stay in time while ledger time stands still', async (context) => {
+  const { client } = await stoppedLedger();
+  await sendWrite(client, 'Pay', {});
+  const later = Date.now() + 6 * 60_000;
+  context.mock.method(Date, 'now', () => later);
+  assert.equal(await sendWrite(client, 'Pay', {}), true);
+  assert.equal(client.sent.length, 2);
+});

@@ -8,12 +8,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.DossierContract.Intent;
 import org.tallystick.application.KitOperations.AboutKit;
+import org.tallystick.application.KitOperations.KitFacts;
 import org.tallystick.application.KitOperations.OrderCalls;
 import org.tallystick.application.KitOperations.OrderStanding;
 import org.tallystick.application.KitOperations.OrderView;
@@ -62,6 +64,7 @@ public final class ApplicationClient {
     private final OperationSender sender;
     private final TransactionSender transactions;
     private volatile String organisation;
+    private volatile Instant ledgerTime = Instant.MIN; // as the service last reported it
 
     /**
      * Creates a client without connecting.
@@ -89,8 +92,26 @@ public final class ApplicationClient {
     /** Sends a read, or signs and sends a write. */
     public <R> R call(Operation<R> operation) {
         return operation instanceof Operation.Write<R> write
-                ? send(write, sign(write))
+                ? signAndSend(write)
                 : exchange(operation, operation);
+    }
+
+    /** Signs again if ledger time has overtaken the write. The number stays the same, so at most one of the two takes effect. */
+    private <R> R signAndSend(Operation.Write<R> write) {
+        SignedWrite first = sign(write);
+        try {
+            return send(write, first);
+        } catch (OperationRejectedException rejected) {
+            if (!isOutOfTime(rejected)) {
+                throw rejected;
+            }
+            return send(write, sign(write, first.salt(), first.number()));
+        }
+    }
+
+    /** A handler's rejection of a statement has the same reason, but no time. */
+    private static boolean isOutOfTime(OperationRejectedException rejected) {
+        return "RequestExpired".equals(rejected.getMessage()) && rejected.values().containsKey("now");
     }
 
     /**
@@ -108,9 +129,13 @@ public final class ApplicationClient {
     /** Signs a write without sending it, for clients that persist it first. It is valid for five minutes. */
     public SignedWrite sign(Operation.Write<?> write) {
         if (organisation == null) {
-            organisation = call(new AboutKit()).organisation();
+            fetchFacts();
         }
-        SignedWrite bare = new SignedWrite(TypedJson.write(write), Secrets.random(), number(), expiry(), List.of());
+        return sign(write, Secrets.random(), number());
+    }
+
+    private SignedWrite sign(Operation.Write<?> write, Hash salt, long number) {
+        SignedWrite bare = new SignedWrite(TypedJson.write(write), salt, number, expiry(), List.of());
         Intent intent = bare.intent(organisation, write.getClass().getSimpleName());
         return new SignedWrite(
                 bare.body(),
@@ -121,19 +146,33 @@ public final class ApplicationClient {
     }
 
     /**
-     * Creates a signed statement for a contract, to use as a field of a write. The service relays it.
+     * Creates a signed statement for a contract, to use as a field of a write. Asks the service for ledger time.
      *
      * @param statement builds the record from a random number and an expiry five minutes ahead
      * @throws IllegalArgumentException if no call of the contract takes such a statement
      */
     public <S extends Statement> Signed<S> signStatement(
             ContractCodec contract, BiFunction<Long, Instant, S> statement) {
+        fetchFacts();
         return contract.sign(chainId, statement.apply(number(), expiry()), account, key);
     }
 
     /** Sends a write signed with {@link #sign}. Idempotent. */
     public <R> R send(Operation.Write<R> write, SignedWrite signed) {
-        return exchange(write, signed);
+        try {
+            return exchange(write, signed);
+        } catch (OperationRejectedException rejected) {
+            if (isOutOfTime(rejected)) {
+                fetchFacts();
+            }
+            throw rejected;
+        }
+    }
+
+    private void fetchFacts() {
+        KitFacts facts = call(new AboutKit());
+        ledgerTime = facts.now();
+        organisation = facts.organisation();
     }
 
     @SuppressWarnings("unchecked")
@@ -156,6 +195,7 @@ public final class ApplicationClient {
     public Hash submit(Orders.Draft draft) {
         OrderView view = fetchVerified(draft.draftOrder());
         Orders.Summary order = view.summary();
+        fetchFacts();
         PrepareOrder statement = new PrepareOrder(
                 order.office(),
                 order.kind(),
@@ -214,8 +254,9 @@ public final class ApplicationClient {
         return Secrets.random().word(0) & Long.MAX_VALUE;
     }
 
+    /** Ledger time is ahead of the clock after a block that is dated in the future. */
     private Instant expiry() {
-        return clock.instant().plus(VALIDITY).truncatedTo(ChronoUnit.MILLIS);
+        return Collections.max(List.of(clock.instant(), ledgerTime)).plus(VALIDITY).truncatedTo(ChronoUnit.MILLIS);
     }
 
     private static Type responseTypeOf(Class<?> operation) {

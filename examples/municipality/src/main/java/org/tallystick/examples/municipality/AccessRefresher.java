@@ -31,7 +31,7 @@ public final class AccessRefresher {
     AccessRefresher(Town town, JobQueue jobs) {
         this.town = town;
         this.jobs = jobs;
-        this.checks = new SharedChecks(() -> town.kit().now(), MAX_WAIT);
+        this.checks = new SharedChecks(() -> town.kit().hostTime(), MAX_WAIT);
     }
 
     /** Revokes those of these phone keys, cards and coupons whose holder has lost access. Ignores other accounts. */

@@ -96,8 +96,9 @@ final class CallerTransactionQuotas {
         return used.getOrDefault(new CountedSender(keyOrName, operation), 0L);
     }
 
+    /** Yesterday can come from a request that raced midnight; an earlier day means that the clock was set back. */
     private void startDay(Instant today) {
-        if (today.isAfter(day)) {
+        if (today.isAfter(day) || today.plus(1, ChronoUnit.DAYS).isBefore(day)) {
             day = today;
             used.clear();
             usedByUnknown = 0;

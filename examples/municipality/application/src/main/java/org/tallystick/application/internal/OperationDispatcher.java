@@ -264,7 +264,7 @@ final class OperationDispatcher {
         List<String> unknownCallerOrigin =
                 payer instanceof UnknownPayer unknownPayer ? unknownPayer.origin() : List.of();
         OperationUser user = new OperationUser(caller.caller(), unknownCallerOrigin, operation.name());
-        Operation.require(caller.isStaff() || transactionQuotas.hasCapacity(user, kit.now()), "TooMuchToday");
+        Operation.require(caller.isStaff() || transactionQuotas.hasCapacity(user, kit.hostTime()), "TooMuchToday");
         IntentId id = new IntentId(caller.caller(), signed.statement().number());
         Set<Hash> seen = new LinkedHashSet<>();
         List<Hash> named = new ArrayList<>();

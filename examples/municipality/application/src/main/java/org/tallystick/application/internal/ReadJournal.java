@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.tallystick.application.DossierContract;
 import org.tallystick.application.DossierContract.EnterReading;
+import org.tallystick.internal.runtime.WallClockDelay;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
@@ -30,7 +31,7 @@ final class ReadJournal {
     }
 
     void recordReads(AccountId key, String operation, Collection<Hash> dossiers) {
-        Instant now = serviceAccount.now();
+        Instant now = serviceAccount.hostTime();
         List<Hash> fresh = dossiers.stream()
                 .filter(dossier -> !isRecent(new DossierRead(key, operation, dossier), now))
                 .toList();
@@ -42,7 +43,8 @@ final class ReadJournal {
     }
 
     private synchronized boolean isRecent(DossierRead read, Instant now) {
-        return recorded.getOrDefault(read, Instant.MIN).isAfter(now.minus(DEDUPLICATION_WINDOW));
+        Instant last = recorded.get(read);
+        return last != null && !new WallClockDelay(last, DEDUPLICATION_WINDOW).hasElapsed(now);
     }
 
     private synchronized void remember(DossierRead read, Instant now) {

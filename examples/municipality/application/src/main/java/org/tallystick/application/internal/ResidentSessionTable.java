@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.ResidentSessions;
 import org.tallystick.application.SignedInResident;
+import org.tallystick.internal.runtime.WallClockDelay;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
@@ -35,7 +36,7 @@ public final class ResidentSessionTable implements ResidentSessions {
     /** A session ends after {@code maxIdle} without use, and at {@code endsAt} in any case. */
     public record ResidentSession(SignedInResident resident, Duration maxIdle, Instant usedAt, Instant endsAt) {
         boolean hasEnded(Instant now) {
-            return !now.isBefore(endsAt) || !now.isBefore(usedAt.plus(maxIdle));
+            return !now.isBefore(endsAt) || new WallClockDelay(usedAt, maxIdle).hasElapsed(now);
         }
     }
 

@@ -44,7 +44,7 @@ final class RunningKit implements Kit {
     private final DossierReadTracker readTracker = new DossierReadTracker();
     private final HandlerExceptionMapper exceptionMapper = new HandlerExceptionMapper();
     private final WorkQueue workQueue = new WorkQueue(this);
-    private final ResidentSessionTable residentSessions = new ResidentSessionTable(this::now, this::secret);
+    private final ResidentSessionTable residentSessions = new ResidentSessionTable(this::hostTime, this::secret);
     private final PrintOutbox printOutbox = new PrintOutbox(this);
     private final VersionReader reader;
     private final DossierWriter writer;
@@ -109,7 +109,7 @@ final class RunningKit implements Kit {
 
     @Override
     public Instant hostTime() {
-        return ledger().hostTime();
+        return serviceAccount.hostTime();
     }
 
     @Override

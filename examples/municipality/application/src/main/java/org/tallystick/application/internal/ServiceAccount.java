@@ -96,6 +96,10 @@ final class ServiceAccount {
         return ledger().now().truncatedTo(ChronoUnit.MILLIS);
     }
 
+    Instant hostTime() {
+        return ledger().hostTime().truncatedTo(ChronoUnit.MILLIS);
+    }
+
     <R> R query(Query<R> query) {
         return state().queryBlocking(query);
     }

@@ -21,6 +21,7 @@ import org.tallystick.application.Operation;
 import org.tallystick.application.Secrets;
 import org.tallystick.application.mail.MailOperations.EmailAddresses;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.runtime.WallClockDelay;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -65,7 +66,7 @@ record AddressVerifier(Kit kit) {
     void request(Clerk clerk, Hash recipient, Contact contact) {
         Operation.require(
                 isAddress(contact.address()) && Notification.LANGUAGES.contains(contact.language()), "BadEmailAddress");
-        AddressRequest request = new AddressRequest(contact, Optional.of(Secrets.random()), kit.now());
+        AddressRequest request = new AddressRequest(contact, Optional.of(Secrets.random()), kit.hostTime());
         kit.notifications().update(clerk, recipient, mailbox -> {
             List<AddressRequest> recent = recentRequestsOf(mailbox);
             Operation.require(
@@ -105,7 +106,7 @@ record AddressVerifier(Kit kit) {
 
     private List<AddressRequest> recentRequestsOf(Mailbox mailbox) {
         return mailbox.requests().stream()
-                .filter(request -> kit.now().isBefore(request.at().plus(CODE_LIFETIME)))
+                .filter(request -> !new WallClockDelay(request.at(), CODE_LIFETIME).hasElapsed(kit.hostTime()))
                 .toList();
     }
 

@@ -74,7 +74,7 @@ final class ResidentSignInService {
         return new ResidentSessionState(
                 broker.isPresent(),
                 broker.filter(DemoResidentBroker.class::isInstance).isPresent(),
-                kit.now(),
+                kit.hostTime(),
                 session.map(ResidentSession::endsAt),
                 maxIdle.toSeconds(),
                 session.map(found -> kit.secret(

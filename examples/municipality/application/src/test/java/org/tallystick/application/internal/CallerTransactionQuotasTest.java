@@ -106,4 +106,14 @@ class CallerTransactionQuotasTest {
         assertThat(shares.hasCapacity(SUPPLIER, NOW.plus(Duration.ofHours(23)))).isFalse();
         assertThat(shares.hasCapacity(SUPPLIER, NOW.plus(Duration.ofDays(1)))).isTrue();
     }
+
+    @Test
+    void daysKeepStartingAfterTheClockIsSetBack() {
+        assertThat(shares.hasCapacity(SUPPLIER, NOW.plus(Duration.ofDays(30)))).isTrue();
+        assertThat(shares.hasCapacity(SUPPLIER, NOW)).isTrue();
+        shares.charge(SUPPLIER, SHARE);
+
+        assertThat(shares.hasCapacity(SUPPLIER, NOW)).isFalse();
+        assertThat(shares.hasCapacity(SUPPLIER, NOW.plus(Duration.ofDays(1)))).isTrue();
+    }
 }

@@ -65,4 +65,9 @@ class ResidentSessionTableTest {
         assertThat(sessions.signedIn(idle)).isEmpty();
         assertThat(sessions.signedIn(key)).isPresent();
     }
+
+    @Test
+    void settingTheClockBackDoesNotExtendASession() {
+        assertThat(isSignedInAfter(-60)).isFalse();
+    }
 }

@@ -20,6 +20,7 @@ import org.tallystick.contracts.agreement.TermsRecords.TermsOf;
 import org.tallystick.contracts.agreement.TermsRecords.TermsState;
 import org.tallystick.contracts.agreement.TermsRecords.TermsVersion;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.HostDelays;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.Bytes;
@@ -107,8 +108,8 @@ final class Wordings {
     private Wording received(TermsId id, TermsVersion version) {
         String sender = version.consents().get(0).party().host();
         Hash dossier = dossierOf(id.agreement(), version.terms().wording(), organisation.id());
-        Instant now = organisation.kit().now();
-        Operation.require(!now.isBefore(failedSenders.getOrDefault(sender, now)), "WordingWithheld");
+        Instant failedAt = failedSenders.getOrDefault(sender, Instant.EPOCH);
+        Operation.require(HostDelays.hasElapsed(failedAt, FAILURE_BACKOFF, organisation.kit().hostTime()), "WordingWithheld");
         Wording sent;
         try {
             sent = organisation
@@ -118,7 +119,7 @@ final class Wordings {
                     .orElseThrow(() -> Operation.rejection("WordingMissing"))
                     .value();
         } catch (LedgerBusyException away) {
-            failedSenders.put(sender, organisation.kit().now().plus(FAILURE_BACKOFF));
+            failedSenders.put(sender, organisation.kit().hostTime());
             throw Operation.rejection("WordingWithheld");
         }
         Operation.require(WordingValidator.fits(sent, version.terms()), "WordingDiffers");

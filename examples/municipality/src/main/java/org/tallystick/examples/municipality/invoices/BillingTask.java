@@ -13,6 +13,7 @@ import org.tallystick.contracts.agreement.WorkRecords.NotYetDue;
 import org.tallystick.contracts.agreement.WorkRecords.ScheduledWorkCall;
 import org.tallystick.contracts.agreement.WorkRecords.TermsAmended;
 import org.tallystick.contracts.agreement.WorkRecords.WrongWorkState;
+import org.tallystick.examples.municipality.HostDelays;
 import org.tallystick.examples.municipality.Organisation;
 
 /**
@@ -24,17 +25,17 @@ final class BillingTask {
     static final Duration REVERT_BACKOFF = Duration.ofMinutes(1);
 
     private final Organisation organisation;
-    private Instant pausedUntil = Instant.MIN;
+    private Instant revertedAt = Instant.EPOCH;
 
     BillingTask(Organisation organisation) {
         this.organisation = organisation;
     }
 
     void run(Clerk clerk) {
-        Instant now = organisation.kit().now();
-        if (now.isBefore(pausedUntil)) {
+        if (!HostDelays.hasElapsed(revertedAt, REVERT_BACKOFF, organisation.kit().hostTime())) {
             return;
         }
+        Instant now = organisation.kit().now();
         List<ScheduledWorkCall> dueCalls = organisation.kit().query(new ErrandsOf(organisation.party(), now));
         if (dueCalls.isEmpty()) {
             return;
@@ -51,7 +52,7 @@ final class BillingTask {
                     SupplierSuspended.class,
                     NotYetDue.class);
         } catch (RevertedException e) {
-            pausedUntil = now.plus(REVERT_BACKOFF);
+            revertedAt = organisation.kit().hostTime();
             throw e;
         }
     }

@@ -83,12 +83,12 @@ final class LookupRecorder {
             requireWithinDailyLimit(officer);
         }
         return new RegisterLookup(
-                officer, kit.now(), operation.getSimpleName(), purpose, dossier, 0, false, Optional.empty());
+                officer, kit.hostTime(), operation.getSimpleName(), purpose, dossier, 0, false, Optional.empty());
     }
 
     private void requireWithinDailyLimit(Hash officer) {
         int max = LookupsPart.MAX_CERTIFICATES_PER_DAY;
-        String today = RegisterLookup.officerAndDay(officer, Town.day(kit.now()));
+        String today = RegisterLookup.officerAndDay(officer, Town.day(kit.hostTime()));
         int count = kit.dossiers()
                 .lookup(RegisterLookup.FOR_CERTIFICATES, today, 0, max)
                 .versions()

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.tallystick.examples.municipality.HostDelays;
 import org.tallystick.model.Hash;
 
 /** Deduplicates the look-ups of reads for ten minutes, as the journal does, since a page repeats its reads. Thread-safe. */
@@ -21,8 +22,8 @@ final class RecentLookups {
     private final Map<SubjectRead, Instant> recorded = new LinkedHashMap<>(); // guarded by this; the oldest first
 
     synchronized boolean contains(RegisterLookup lookup, String subject) {
-        return recorded.getOrDefault(new SubjectRead(lookup, subject), Instant.MIN)
-                .isAfter(lookup.at().minus(WINDOW));
+        Instant last = recorded.get(new SubjectRead(lookup, subject));
+        return last != null && !HostDelays.hasElapsed(last, WINDOW, lookup.at());
     }
 
     synchronized void add(RegisterLookup lookup, String subject) {

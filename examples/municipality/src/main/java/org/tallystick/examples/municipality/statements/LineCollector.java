@@ -19,6 +19,7 @@ import org.tallystick.contracts.agreement.WorkRecords.AcknowledgeWork;
 import org.tallystick.contracts.agreement.WorkRecords.RejectLines;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
+import org.tallystick.examples.municipality.HostDelays;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.lines.LineFault;
 import org.tallystick.examples.municipality.statements.WorkRows.StatedWork;
@@ -61,7 +62,7 @@ final class LineCollector {
         }
 
         boolean isBackingOffAt(Instant now) {
-            return now.isBefore(last.plus(BACKOFF.delay(count)));
+            return !HostDelays.hasElapsed(last, BACKOFF.delay(count), now);
         }
 
         boolean isWithholding() {
@@ -88,7 +89,7 @@ final class LineCollector {
         bySupplier.forEach((supplier, deliveries) -> {
             Failures failed = failedSuppliers.get(supplier);
             boolean shouldContinue =
-                    failed == null || !failed.isBackingOffAt(organisation.kit().now());
+                    failed == null || !failed.isBackingOffAt(organisation.kit().hostTime());
             for (int i = 0; shouldContinue && i < Math.min(deliveries.size(), DOSSIERS_PER_ROUND); i++) {
                 shouldContinue = attempt(deliveries.get(i), waiting.get(deliveries.get(i)), clerk);
             }
@@ -167,7 +168,7 @@ final class LineCollector {
     }
 
     private Failures failure() {
-        Instant now = organisation.kit().now();
+        Instant now = organisation.kit().hostTime();
         return new Failures(1, now, now);
     }
 }

@@ -59,12 +59,13 @@ final class CheckoutRelay {
 
     private final Town town;
     private final CardScanner scanner;
-    private final Checkouts checkouts = new Checkouts();
+    private final Checkouts checkouts;
     private final LongPolls polls = new LongPolls(PhoneCheckout.LONG_POLL);
     private final CheckoutRateLimiter voids = new CheckoutRateLimiter(MAX_VOIDS_PER_DAY, Duration.ofDays(1));
 
     CheckoutRelay(Town town) {
         this.town = town;
+        this.checkouts = new Checkouts(() -> town.kit().now());
         this.scanner = new CardScanner(town);
     }
 
@@ -117,7 +118,7 @@ final class CheckoutRelay {
         PhoneCheckout checkout = checkouts.ofPhone(request.caller(), response.code(), now());
         // A phone can keep a payment request open for any time.
         response.pass().ifPresent(pass -> town.accessRefresher().refreshCards(List.of(pass.signer())));
-        response.pass().ifPresentOrElse(pass -> checkout.agree(pass, now()), checkout::end);
+        response.pass().ifPresentOrElse(checkout::agree, checkout::end);
     }
 
     private Optional<Booking> voidPass(VoidPass operation, WriteRequest request) {
@@ -196,6 +197,6 @@ final class CheckoutRelay {
     }
 
     private Instant now() {
-        return town.kit().now();
+        return town.kit().hostTime();
     }
 }

@@ -3,6 +3,7 @@ package org.tallystick.examples.municipality.till;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -28,6 +29,12 @@ final class Checkouts {
             new CheckoutRateLimiter(MAX_WRONG_DIGITS_PER_HOUR, Duration.ofHours(1));
     private final Map<AccountId, PhoneCheckout> byPhone = new HashMap<>();
     private final Map<String, PhoneCheckout> byCode = new HashMap<>();
+    private final InstantSource ledgerTime;
+
+    /** Ledger time applies to passes. The methods take the host's time. */
+    Checkouts(InstantSource ledgerTime) {
+        this.ledgerTime = ledgerTime;
+    }
 
     /** Replaces the phone's last checkout, or returns it while a shop can still use its pass. */
     synchronized PhoneCheckout open(AccountId phone, List<AccountId> cards, Instant now) {
@@ -39,7 +46,7 @@ final class Checkouts {
             }
             last.codes().forEach(byCode::remove);
         }
-        PhoneCheckout checkout = new PhoneCheckout(newCode(), newDigits(), cards, now);
+        PhoneCheckout checkout = new PhoneCheckout(newCode(), newDigits(), cards, ledgerTime, now);
         byPhone.put(phone, checkout);
         checkout.codes().forEach(code -> byCode.put(code, checkout));
         return checkout;

@@ -2,6 +2,7 @@ package org.tallystick.examples.municipality.till;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +13,7 @@ import org.tallystick.contracts.entitlement.PaymentRecords.Mode;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.SchemeRecords.Product;
+import org.tallystick.examples.municipality.HostDelays;
 import org.tallystick.examples.municipality.LongPolls;
 import org.tallystick.examples.municipality.till.CheckoutOperations.OfferRefusal;
 import org.tallystick.examples.municipality.till.CheckoutOperations.PhoneView;
@@ -39,9 +41,10 @@ final class PhoneCheckout {
     private final String code;
     private final String digits;
     private final List<AccountId> cards;
+    private final InstantSource ledgerTime;
 
     private Stage stage = Stage.SHOWING;
-    private Instant until;
+    private Instant seenAt;
     private Optional<TillQuestion> question = Optional.empty();
     private Optional<Signed<Pass>> pass = Optional.empty();
     private Optional<Booking> booking = Optional.empty();
@@ -51,11 +54,12 @@ final class PhoneCheckout {
     private CompletableFuture<Void> phoneWaits = new CompletableFuture<>();
     private CompletableFuture<Void> tillWaits = new CompletableFuture<>();
 
-    PhoneCheckout(String code, String digits, List<AccountId> cards, Instant now) {
+    PhoneCheckout(String code, String digits, List<AccountId> cards, InstantSource ledgerTime, Instant now) {
         this.code = code;
         this.digits = digits;
         this.cards = List.copyOf(cards);
-        this.until = now.plus(IDLE_TIMEOUT);
+        this.ledgerTime = ledgerTime;
+        this.seenAt = now;
     }
 
     List<String> codes() {
@@ -75,8 +79,10 @@ final class PhoneCheckout {
                 .isPresent();
     }
 
+    /** A code expires by the host's clock, and a pass when the contract no longer accepts it. */
     synchronized boolean isExpired(Instant now) {
-        return now.isAfter(until);
+        return pass.map(signed -> ledgerTime.instant().isAfter(signed.statement().validUntil()))
+                .orElseGet(() -> HostDelays.hasElapsed(seenAt, IDLE_TIMEOUT, now));
     }
 
     /** Returns the payment that the shop can still make with the beneficiary's pass. */
@@ -92,13 +98,13 @@ final class PhoneCheckout {
     }
 
     /** The ledger checks the signature. */
-    synchronized void agree(Signed<Pass> signed, Instant now) {
+    synchronized void agree(Signed<Pass> signed) {
         Operation.require(stage == Stage.ASKED, "QuestionGone");
         Operation.require(matches(signed, question.orElseThrow()), "NotThePassAskedFor");
+        Instant now = ledgerTime.instant();
         Instant end = signed.statement().validUntil();
         Operation.require(end.isAfter(now) && !end.isAfter(now.plus(MAX_PASS_LIFETIME)), "RequestExpired");
         pass = Optional.of(signed);
-        until = end;
         moveTo(Stage.AGREED);
     }
 
@@ -164,9 +170,7 @@ final class PhoneCheckout {
 
     /** Completes with the phone's view when the stage changes or the poll times out. Keeps the code alive. */
     synchronized CompletableFuture<PhoneView> watch(Stage seen, Instant now, LongPolls polls) {
-        if (pass.isEmpty()) {
-            until = now.plus(IDLE_TIMEOUT);
-        }
+        seenAt = now;
         phoneWaits = nextPoll(phoneWaits, stage == seen, polls);
         return phoneWaits.thenApply(woken -> phoneView());
     }

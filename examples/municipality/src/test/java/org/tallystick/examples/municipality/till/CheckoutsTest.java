@@ -42,7 +42,8 @@ class CheckoutsTest {
     @AutoClose
     private final LongPolls polls = new LongPolls(Duration.ofHours(1));
 
-    private final Checkouts checkouts = new Checkouts();
+    private Instant ledgerTime = NOW;
+    private final Checkouts checkouts = new Checkouts(() -> ledgerTime);
     private final PhoneCheckout checkout = checkouts.open(PHONE, List.of(PHONE), NOW);
     private final PhoneView shown = checkout.phoneView();
 
@@ -59,7 +60,7 @@ class CheckoutsTest {
 
     private void agree() {
         checkout.ask(question(80));
-        checkout.agree(pass(Mode.EXACT, SHOP, Quantity.cents(80), 7), NOW);
+        checkout.agree(pass(Mode.EXACT, SHOP, Quantity.cents(80), 7));
     }
 
     @Test
@@ -69,7 +70,7 @@ class CheckoutsTest {
         assertThat(phone).isCompletedWithValueMatching(view -> view.stage() == Stage.ASKED);
 
         CompletableFuture<TillView> till = checkout.awaitResponse(polls);
-        checkout.agree(pass(Mode.EXACT, SHOP, Quantity.cents(50), 7), NOW);
+        checkout.agree(pass(Mode.EXACT, SHOP, Quantity.cents(50), 7));
         assertThat(till).isCompletedWithValueMatching(view -> view.pass().isPresent());
     }
 
@@ -88,7 +89,7 @@ class CheckoutsTest {
 
         checkout.abandon(Optional.empty());
         assertThatThrownBy(() -> checkouts.shownTo(SHOP, shown.code(), NOW)).hasMessage("NotShowing");
-        assertThatThrownBy(() -> checkout.agree(pass(Mode.EXACT, SHOP, Quantity.cents(80), 7), NOW))
+        assertThatThrownBy(() -> checkout.agree(pass(Mode.EXACT, SHOP, Quantity.cents(80), 7)))
                 .hasMessage("QuestionGone");
     }
 
@@ -102,7 +103,7 @@ class CheckoutsTest {
                 pass(Mode.EXACT, SHOP, Quantity.cents(81), 7),
                 pass(Mode.EXACT, SHOP, Quantity.uses(80), 7),
                 pass(Mode.EXACT, SHOP, Quantity.cents(80), 6))) {
-            assertThatThrownBy(() -> checkout.agree(wrong, NOW)).hasMessage("NotThePassAskedFor");
+            assertThatThrownBy(() -> checkout.agree(wrong)).hasMessage("NotThePassAskedFor");
         }
     }
 
@@ -112,7 +113,7 @@ class CheckoutsTest {
         Signed<Pass> right = pass(Mode.EXACT, SHOP, Quantity.cents(80), 7);
         Signed<Pass> unsendable =
                 new Signed<>(right.ledger(), "é".repeat(64), right.statement(), PHONE, right.signatures());
-        assertThatThrownBy(() -> checkout.agree(unsendable, NOW)).hasMessage("NotThePassAskedFor");
+        assertThatThrownBy(() -> checkout.agree(unsendable)).hasMessage("NotThePassAskedFor");
         Pass wordy = new Pass(
                 Mode.EXACT,
                 Optional.of(SHOP),
@@ -121,7 +122,7 @@ class CheckoutsTest {
                 7,
                 NOW.plusSeconds(600));
         Signed<Pass> tooLong = new Signed<>(right.ledger(), right.contract(), wordy, PHONE, right.signatures());
-        assertThatThrownBy(() -> checkout.agree(tooLong, NOW)).hasMessage("NotThePassAskedFor");
+        assertThatThrownBy(() -> checkout.agree(tooLong)).hasMessage("NotThePassAskedFor");
     }
 
     @Test
@@ -143,6 +144,16 @@ class CheckoutsTest {
         checkout.settle(Optional.empty());
         assertThat(checkouts.open(PHONE, List.of(PHONE), NOW).phoneView().code())
                 .isNotEqualTo(shown.code());
+    }
+
+    @Test
+    void aPassExpiresByLedgerTime() {
+        agree();
+        Instant later = NOW.plusSeconds(601);
+        assertThat(checkouts.open(PHONE, List.of(PHONE), later)).isSameAs(checkout);
+
+        ledgerTime = later;
+        assertThat(checkouts.open(PHONE, List.of(PHONE), later)).isNotSameAs(checkout);
     }
 
     @Test
@@ -168,5 +179,15 @@ class CheckoutsTest {
         assertThat(checkouts.shownTo(OTHER, shown.digits(), NOW)).isSameAs(checkout);
         assertThatThrownBy(() -> checkouts.shownTo(SHOP, wrong, NOW.plusSeconds(3_600)))
                 .hasMessage("NotShowing");
+    }
+
+    @Test
+    void settingTheClockBackExtendsNeitherACodeNorALimit() {
+        Instant corrected = NOW.minus(Duration.ofDays(30));
+        for (int i = 0; i < Checkouts.MAX_WRONG_DIGITS_PER_HOUR; i++) {
+            assertThatThrownBy(() -> checkouts.shownTo(SHOP, "no digit", NOW)).hasMessage("NotShowing");
+        }
+
+        assertThatThrownBy(() -> checkouts.shownTo(SHOP, shown.digits(), corrected)).hasMessage("NotShowing");
     }
 }

@@ -11,7 +11,7 @@ import { MINUTE, SECOND, pause } from './time.js';
  * @typedef {object} AboutKit
  * @property {string} organisation that of the node
  * @property {string} responsible the organisation that runs the application; another one at an auditor's node
- * @property {string} now the server's time
+ * @property {string} now ledger time
  * @property {string[]} writes the names of the operations that need a signature
  * @property {{person: string, name: string}} [staff] the caller, if enrolled
  */
@@ -24,26 +24,35 @@ const TOO_MANY_REQUESTS = 429;
 /** The backoff schedule for writes that get no response. */
 const RETRY_PAUSES = [0.5 * SECOND, 1.5 * SECOND, 4 * SECOND];
 
-/** @type {WeakMap<Client, AboutKit & {clockOffset: number}>} */
+/** @type {WeakMap<Client, AboutKit & {clockOffset: number, fetchedAt: number}>} */
 const knownKits = new WeakMap();
 
-/** @type {WeakMap<Client, Map<string, {envelope: object, until: number}>>} writes whose outcome is unknown */
+/** @type {WeakMap<Client, Map<string, {envelope: {number: string}, until: number}>>} writes whose outcome is unknown */
 const unanswered = new WeakMap();
 
 /**
- * Returns the server's metadata, cached per client and refreshed after a write has expired.
+ * Returns the server's metadata, cached per client and refreshed after a write has expired. Ledger time that is ahead of
+ * the clocks stands still, so a large offset is used for only a minute.
  * @param {Client} client
  * @returns {Promise<AboutKit & {clockOffset: number}>} with how far the server's clock is ahead of the browser's
  */
 export async function aboutKit(client) {
-  let known = knownKits.get(client);
-  if (!known) {
+  const known = knownKits.get(client);
+  if (known && (known.clockOffset < MINUTE || Date.now() - known.fetchedAt < MINUTE)) {
+    return known;
+  }
+  try {
     /** @type {AboutKit} */
     const about = await client.app('AboutKit');
-    known = { ...about, clockOffset: Date.parse(about.now) - Date.now() };
-    knownKits.set(client, known);
+    const fresh = { ...about, clockOffset: Date.parse(about.now) - Date.now(), fetchedAt: Date.now() };
+    knownKits.set(client, fresh);
+    return fresh;
+  } catch (error) {
+    if (known && isUnreachable(error)) {
+      return known;
+    }
+    throw error;
   }
-  return known;
 }
 
 /**
@@ -68,13 +77,19 @@ export async function signFreshStatement(client, contract, name, fields, key) {
  * @param {Client} client
  * @param {string} operation
  * @param {string} body
+ * @param {{number?: string}} [earlier] the number of a write that this one replaces, so that at most one takes effect
  */
-async function envelopeOf(client, operation, body) {
+async function envelopeOf(client, operation, body, earlier = {}) {
   const { organisation } = await aboutKit(client);
   const salt = crypto.getRandomValues(new Uint8Array(SALT_SIZE));
   const salted = await new Blob([salt, body]).arrayBuffer();
   const request = toHex(new Uint8Array(await crypto.subtle.digest('SHA-256', salted)));
-  const intent = await signFreshStatement(client, 'dossiers', 'Intent', { organisation, operation, request });
+  const intent = await signFreshStatement(client, 'dossiers', 'Intent', {
+    organisation,
+    operation,
+    request,
+    ...earlier,
+  });
   const { number, validUntil } = intent.statement;
   return { body, salt: toHex(salt), number, validUntil, signatures: intent.signatures };
 }
@@ -113,10 +128,20 @@ export async function sendWrite(client, operation, fields, pauses = RETRY_PAUSES
     envelope: await envelopeOf(client, operation, body),
   };
   let mayHaveActed = open.delete(request);
+  /** @param {Problem} error */
+  const signAgainIfLate = async (error) => {
+    // A handler's rejection of a statement has the same reason, but no time.
+    if (error.reason !== 'RequestExpired' || !error.values?.now) {
+      throw error;
+    }
+    knownKits.delete(client);
+    sent.envelope = await envelopeOf(client, operation, body, { number: sent.envelope.number });
+    return client.app(operation, sent.envelope);
+  };
   for (const wait of [0, ...pauses]) {
     await pause(wait);
     try {
-      return await client.app(operation, sent.envelope);
+      return await client.app(operation, sent.envelope).catch(signAgainIfLate);
     } catch (error) {
       const { reason, status } = /** @type {Problem} */ (error);
       if (reason === 'RequestExpired') {
