@@ -30,6 +30,7 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.internal.runtime.WallClockDelay;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
@@ -163,7 +164,7 @@ final class ModulithOutbox implements LedgerOutbox, SmartLifecycle, LedgerMeters
         /** The calls that are unflushed, durable or in flight. */
         private final Set<UUID> taken = new HashSet<>();
 
-        private final Map<UUID, Instant> pausedUntil = new HashMap<>();
+        private final Map<UUID, Long> pausedUntilNanos = new HashMap<>();
         private final BackgroundTask task = BackgroundTask.builder(
                         RetryPolicy.of(BACKOFF, "sends the outbox"), runtime, runtime.serial("sender"))
                 .build(this::round);
@@ -271,10 +272,10 @@ final class ModulithOutbox implements LedgerOutbox, SmartLifecycle, LedgerMeters
                         expired.size(),
                         expired.get(0).entry().key());
             }
-            pausedUntil.values().removeIf(until -> until.isBefore(now()));
+            pausedUntilNanos.values().removeIf(nanos -> until(nanos).isZero());
             if (retries.isEmpty()) { // otherwise the oldest calls could keep the others from their turn
                 calls.stream()
-                        .filter(call -> isOlderThan(call, SCAN_INTERVAL) && isSendable(call))
+                        .filter(call -> new WallClockDelay(call.storedAt(), SCAN_INTERVAL).hasElapsed(now()) && isSendable(call))
                         .limit(MAX_QUEUE_SIZE)
                         .forEach(retries::add);
             }
@@ -282,7 +283,7 @@ final class ModulithOutbox implements LedgerOutbox, SmartLifecycle, LedgerMeters
 
         private boolean isSendable(Pending call) {
             return !taken.contains(call.id())
-                    && !pausedUntil.containsKey(call.id())
+                    && !pausedUntilNanos.containsKey(call.id())
                     && !isExpired(call)
                     && call.entry()
                             .sender()
@@ -331,8 +332,9 @@ final class ModulithOutbox implements LedgerOutbox, SmartLifecycle, LedgerMeters
 
         /** Each attempt costs a fee or quota, so the delay grows with the call's age. */
         private void postpone(Pending call, String obstacle) {
-            Duration age = Duration.between(call.storedAt(), now());
-            pausedUntil.put(call.id(), now().plus(Collections.min(List.of(age, MAX_PAUSE_DELAY))));
+            Duration age = Duration.between(call.storedAt(), now()).abs();
+            Duration pause = Collections.min(List.of(age, MAX_PAUSE_DELAY));
+            pausedUntilNanos.put(call.id(), runtime.nanoTime() + pause.toNanos());
             LOG.warn(
                     "the call {} stays in the outbox, and is retried later: {}",
                     call.entry().key(),

@@ -179,6 +179,18 @@ class OutboxOnH2IT {
     }
 
     @Test
+    void aCallThatWasStoredBeforeTheClockWasSetBackIsSent() {
+        outbox().stop();
+        store("early", new Till.Sell(8, 100));
+        sql.update("update event_publication set publication_date = dateadd(day, 30, publication_date)");
+
+        outbox().start();
+
+        awaitNoRows();
+        assertThat(SalesNodes.sold(node)).containsExactly(8L);
+    }
+
+    @Test
     void aCallThatRanOutOfResourcesSucceedsOnceTheLimitIsRaised() {
         long usual = ledger().parameters().maxResourceLimit();
         limitResources(100_000);
