@@ -42,6 +42,9 @@ import org.tallystick.spi.storage.StorageException;
  */
 public final class SnapshotServer {
     private static final long SLOT_MS = 10_000;
+    /** Ends a slot while block time stands still, as it does after a block that is dated in the future. */
+    private static final long MAX_SLOT_NANOS = 20_000_000_000L;
+
     private static final int MAX_VIEWS = 3;
     private static final long WANTED_NANOS = 60_000_000_000L;
     private static final long MAX_VIEW_AGE_NANOS = 600_000_000_000L;
@@ -77,6 +80,7 @@ public final class SnapshotServer {
     private volatile long wantedUntil;
     private volatile long lastBlock;
     private volatile long lastSlot;
+    private volatile long slotStart;
 
     /** Creates a server that runs on the block-serving thread. */
     SnapshotServer(NodeRuntime runtime, FinalChain chain, Executor thread, int bytesPerPart) {
@@ -87,6 +91,7 @@ public final class SnapshotServer {
         this.wantedUntil = runtime.nanoTime();
         this.lastBlock = runtime.nanoTime() - IDLE_NANOS;
         this.lastSlot = slot(chain.head().header());
+        this.slotStart = runtime.nanoTime();
     }
 
     private static long slot(BlockHeader header) {
@@ -97,8 +102,11 @@ public final class SnapshotServer {
     void finalized(BlockHeader head) {
         long now = runtime.nanoTime();
         lastBlock = now;
-        boolean next = slot(head) != lastSlot;
-        lastSlot = slot(head);
+        boolean next = slot(head) != lastSlot || now - slotStart >= MAX_SLOT_NANOS;
+        if (next) {
+            lastSlot = slot(head);
+            slotStart = now;
+        }
         if (next && now - wantedUntil < 0) {
             ChainView view = chain.view();
             thread.execute(() -> retain(new RetainedView(view, now)));

@@ -97,4 +97,19 @@ class SnapshotServerTest {
         assertThat(sizes).hasSize(1);
         assertThat(sizes.get(0)).isBetween(certificate.size(), MessageKind.SYNC_RESPONSE.maxBytes());
     }
+
+    /** Each block of this workload is a millisecond after its parent, as when ledger time is ahead of the clocks. */
+    @Test
+    void aBusyChainGetsSnapshotsWhileBlockTimeStandsStill() {
+        List<Hash> roots = new ArrayList<>();
+        for (int block = 0; block < 100; block++) {
+            chain.extend(ChainWorkload.next(chain.head()), Bytes.utf8("proof"));
+            server.finalized(chain.head().header());
+            roots.add(chain.head().header().stateRoot());
+            scheduler.run(Duration.ofMillis(500).toNanos());
+            server.offer(HONEST, new SyncCodec.SnapshotMessage(1, 0, 1, 8, 0));
+        }
+
+        assertThat(roots).anyMatch(root -> serves(HONEST, root));
+    }
 }
