@@ -75,7 +75,7 @@ final class GatewayAttacks {
                 ledger.chainId(),
                 URI.create("https://other.example"),
                 Town.id(Town.FAMILY),
-                ledger.now().plus(TOKEN_VALIDITY),
+                ledger.hostTime().plus(TOKEN_VALIDITY),
                 Town.FAMILY);
         List<String> headers = List.of(
                 "Origin: https://evil.example",

@@ -182,7 +182,7 @@ final class TransferNodes implements AutoCloseable {
                         first.chainId(),
                         AccessToken.fetchAudience(gateway),
                         payees.get(0),
-                        first.now().plus(TOKEN_VALIDITY),
+                        first.hostTime().plus(TOKEN_VALIDITY),
                         keys.get(0))
                 .token();
         ContractCodec codec = first.state().codec(TokenContract.ID).orElseThrow();

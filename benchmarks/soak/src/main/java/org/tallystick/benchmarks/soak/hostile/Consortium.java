@@ -115,7 +115,7 @@ final class Consortium implements AutoCloseable {
     /** Builds the header line that authenticates a key at a gateway on behalf of an account. */
     String signIn(Participant at, AccountId account, Signer key) {
         Ledger node = node(at);
-        Instant until = node.now().plusSeconds(500);
+        Instant until = node.hostTime().plusSeconds(500);
         return "Authorization: Bearer "
                 + AccessToken.sign(
                                 node.chainId(),
