@@ -128,7 +128,7 @@ final class AttachmentReader {
         if (keys.isEmpty() && !rules.isHeldBy(self)) { // only a dishonest custodian would respond
             throw new LedgerBusyException("a node that is not a custodian needs the reader's keys");
         }
-        Instant until = context.link().now().plus(ReadTicket.LIFETIME);
+        Instant until = context.link().hostTime().plus(ReadTicket.LIFETIME);
         ReadTicket ticket = new ReadTicket(permission.reader(), permission.purpose(), until, List.of())
                 .signedBy(keys, new ReadTicket.Scope(context.link().chainId(), new NodeId(self), commitment));
         return openAtAny(othersSlowLast(rules).iterator(), ticket);

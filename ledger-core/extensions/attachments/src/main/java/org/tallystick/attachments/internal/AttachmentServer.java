@@ -141,10 +141,10 @@ final class AttachmentServer {
         return context.files().source(commitment);
     }
 
-    private boolean isSignedByReader(ReadTicket ticket, NodeId from, Hash commitment) {
+    private boolean isSignedByReader(ReadTicket ticket, NodeId from, Hash commitment) throws IOException {
         AttachmentLink link = context.link();
-        if (link.now().isAfter(ticket.until())) {
-            return false;
+        if (link.hostTime().isAfter(ticket.until())) {
+            throw new IOException("the reader's ticket has expired, or the clocks of the two nodes differ");
         }
         Set<PublicKey> signers = ticket.signers(new ReadTicket.Scope(link.chainId(), from, commitment), verifier);
         return AccountCodec.areKeysOf(ticket.reader(), link.keysOf(ticket.reader()), signers);

@@ -20,7 +20,7 @@ import org.tallystick.model.TransactionSignature;
  *
  * @param reader the account
  * @param purpose that of a grant
- * @param until when the permission ends
+ * @param until when the permission ends, by the hosts' clocks
  * @param signatures of the reader's keys; a custodian of the class needs none
  */
 record ReadTicket(AccountId reader, String purpose, Instant until, List<TransactionSignature> signatures) {

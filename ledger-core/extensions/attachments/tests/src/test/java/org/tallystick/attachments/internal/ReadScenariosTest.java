@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.MockSigner;
+import org.tallystick.testkit.sim.SimClock;
 import org.tallystick.testkit.sim.SimCustodians;
 
 /** {@link AttachmentReader}, {@link AttachmentServer} and {@link SubjectAccess} on simulated nodes of a closed network. */
@@ -55,6 +57,25 @@ class ReadScenariosTest extends CustodianScenarioFixture {
                         "no custodian delivered", "v1: a node that is not a custodian needs the reader's keys");
         assertThatThrownBy(() -> open(TOWN, commitment, AccountCodec.idOf(nonMember.publicKey())))
                 .hasMessageContaining("may not read");
+    }
+
+    @Test
+    void aTicketExpiresByTheHostsClockWhileLedgerTimeIsAhead() {
+        Duration hour = Duration.ofHours(1);
+        setClocks(List.of(TOWN, NEIGHBOUR, ARCHIVE, AUDITOR), hour);
+        Hash commitment = depositEverywhere(0);
+        setClocks(List.of(TOWN, NEIGHBOUR, ARCHIVE, AUDITOR), Duration.ZERO);
+        assertThat(cluster.machine(AUDITOR).ledger().now()).isAfter(Instant.ofEpochMilli(SimClock.EPOCH_MS).plus(hour));
+        assertThat(read(AUDITOR, commitment).name()).isEqualTo(CHILD);
+
+        setClocks(CUSTODIANS, ReadTicket.LIFETIME.multipliedBy(2));
+
+        assertThatThrownBy(() -> read(AUDITOR, commitment)).hasMessageContaining("ticket has expired");
+    }
+
+    private void setClocks(List<Integer> machines, Duration ahead) {
+        machines.forEach(machine -> cluster.machine(machine).clock().setOffset(ahead.toMillis()));
+        pass(Duration.ofSeconds(30));
     }
 
     @Test
