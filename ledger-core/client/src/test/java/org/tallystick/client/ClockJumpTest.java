@@ -26,14 +26,20 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.Attachment;
+import org.tallystick.contract.Blob;
+import org.tallystick.contract.Deposit;
+import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.contract.store.LogContract;
 import org.tallystick.fixtures.AdjustableClock;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.Town;
 import org.tallystick.internal.remote.WireCodec;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
+import org.tallystick.testkit.store.InMemoryAttachments;
 
 /** A sole validator's clock is a month ahead for one write, and is then corrected. Ledger time stays ahead, and barely advances. */
 class ClockJumpTest extends RemoteFixture {
@@ -100,6 +106,33 @@ class ClockJumpTest extends RemoteFixture {
         connect(proxy.uri()).account(FAMILY).call(grant(1)).join();
 
         assertThat(executed(node)).containsExactly(0L, 1L);
+    }
+
+    @Test
+    void aClientDepositsAnAttachmentThatCanBeRead() {
+        InMemoryAttachments disk = new InMemoryAttachments();
+        open(town().attachments(disk, disk));
+        Deposit.DataClass benefits = new Deposit.DataClass("Town hall", "benefits");
+        Town.decide(
+                node,
+                new AttachmentRecords.SetClass(
+                        benefits, 1, 0, List.of(node.nodeId().key())));
+        writeAMonthAhead();
+        Attachment<Grants.Bill> bill = Attachment.of(new Grants.Bill("Saartje", Blob.of(Bytes.utf8("scan"))))
+                .about(Town.id(MUNICIPALITY))
+                .keptFor("Town hall");
+
+        Hash commitment = signIn(false)
+                .account(MUNICIPALITY)
+                .call(new Grants.Prove(bill))
+                .join()
+                .value();
+
+        assertThat(node.attachments()
+                        .read(commitment, Town.id(MUNICIPALITY), "")
+                        .as(Grants.Bill.class)
+                        .name())
+                .isEqualTo("Saartje");
     }
 
     @Test

@@ -91,9 +91,7 @@ public final class ApplicationClient {
 
     /** Sends a read, or signs and sends a write. */
     public <R> R call(Operation<R> operation) {
-        return operation instanceof Operation.Write<R> write
-                ? signAndSend(write)
-                : exchange(operation, operation);
+        return operation instanceof Operation.Write<R> write ? signAndSend(write) : exchange(operation, operation);
     }
 
     /** Signs again if ledger time has overtaken the write. The number stays the same, so at most one of the two takes effect. */
@@ -111,7 +109,8 @@ public final class ApplicationClient {
 
     /** A handler's rejection of a statement has the same reason, but no time. */
     private static boolean isOutOfTime(OperationRejectedException rejected) {
-        return "RequestExpired".equals(rejected.getMessage()) && rejected.values().containsKey("now");
+        return "RequestExpired".equals(rejected.getMessage())
+                && rejected.values().containsKey("now");
     }
 
     /**
@@ -256,7 +255,9 @@ public final class ApplicationClient {
 
     /** Ledger time is ahead of the clock after a block that is dated in the future. */
     private Instant expiry() {
-        return Collections.max(List.of(clock.instant(), ledgerTime)).plus(VALIDITY).truncatedTo(ChronoUnit.MILLIS);
+        return Collections.max(List.of(clock.instant(), ledgerTime))
+                .plus(VALIDITY)
+                .truncatedTo(ChronoUnit.MILLIS);
     }
 
     private static Type responseTypeOf(Class<?> operation) {

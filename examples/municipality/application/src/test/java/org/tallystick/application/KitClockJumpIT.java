@@ -93,7 +93,9 @@ class KitClockJumpIT {
 
     private long journalledReads() {
         return LongStream.range(0, 20)
-                .mapToObj(number -> fixture.ledger(0).query(new JournalEntryOf(new Numbered("club", number))).join())
+                .mapToObj(number -> fixture.ledger(0)
+                        .query(new JournalEntryOf(new Numbered("club", number)))
+                        .join())
                 .flatMap(Optional::stream)
                 .filter(entry -> entry.operation().equals("FellowNumbered"))
                 .count();

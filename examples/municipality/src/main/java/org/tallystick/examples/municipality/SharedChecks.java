@@ -47,7 +47,8 @@ final class SharedChecks {
     /** One comparison with the register. The first outcome counts. */
     final class Check {
         private final Instant started = clock.instant();
-        private final boolean isDuringOutage = started.isBefore(outageEnd) && !outageEnd.isAfter(clock.instant().plus(OUTAGE_PERIOD));
+        private final boolean isDuringOutage = started.isBefore(outageEnd)
+                && !outageEnd.isAfter(clock.instant().plus(OUTAGE_PERIOD));
         private final long deadline = System.nanoTime() + maxWait().toNanos();
         private final CompletableFuture<Void> response = new CompletableFuture<>();
         private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();

@@ -7,6 +7,7 @@ import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.QuotaRecords;
 import org.tallystick.contract.store.LogContract;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.fixtures.AdjustableClock;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.Bytes;
@@ -98,6 +100,23 @@ class GatewayDraftsTest extends GatewayFixture {
                 .filter(lane ->
                         ledger.state().nextSequence(Town.id(sender), lane).join() > 0)
                 .count();
+    }
+
+    @Test
+    void aDraftRunsWhileLedgerTimeIsAheadOfTheClock() {
+        AdjustableClock clock = new AdjustableClock();
+        gateway.publicScope("client");
+        open(Town.node(directory, genesis -> genesis.contract(LogContract.ID, 1))
+                .clock(clock));
+        token = null;
+        clock.setAhead(Duration.ofDays(30));
+        appendOneByOne(1, gateway);
+        clock.setAhead(Duration.ZERO);
+
+        appendOneByOne(2, gateway);
+
+        assertThat(ledger.now()).isAfter(clock.instant().plus(Duration.ofDays(29)));
+        assertThat(entries()).isEqualTo(3);
     }
 
     @Test

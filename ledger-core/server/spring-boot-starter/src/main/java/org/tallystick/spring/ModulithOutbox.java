@@ -275,7 +275,8 @@ final class ModulithOutbox implements LedgerOutbox, SmartLifecycle, LedgerMeters
             pausedUntilNanos.values().removeIf(nanos -> until(nanos).isZero());
             if (retries.isEmpty()) { // otherwise the oldest calls could keep the others from their turn
                 calls.stream()
-                        .filter(call -> new WallClockDelay(call.storedAt(), SCAN_INTERVAL).hasElapsed(now()) && isSendable(call))
+                        .filter(call -> new WallClockDelay(call.storedAt(), SCAN_INTERVAL).hasElapsed(now())
+                                && isSendable(call))
                         .limit(MAX_QUEUE_SIZE)
                         .forEach(retries::add);
             }

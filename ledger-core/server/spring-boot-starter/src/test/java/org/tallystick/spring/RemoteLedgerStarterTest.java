@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +19,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerClient;
+import org.tallystick.fixtures.AdjustableClock;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 
 @Timeout(240)
@@ -41,6 +43,25 @@ class RemoteLedgerStarterTest {
                         .isPositive();
             });
         });
+    }
+
+    @Test
+    void aServiceIsServedWhileLedgerTimeIsAheadOfTheClocks(@TempDir Path directory) {
+        AdjustableClock clock = new AdjustableClock();
+        Hosts.withGateway(directory)
+                .withBean(LedgerCustomizer.class, () -> node -> node.clock(clock))
+                .run(withNode -> {
+                    clock.setAhead(Duration.ofDays(30));
+                    Hosts.ring(withNode, 1);
+                    clock.setAhead(Duration.ZERO);
+                    Ledger node = withNode.getBean(Ledger.class);
+                    long height = node.head().height();
+
+                    Hosts.clientOf(withNode, directory).run(context -> Hosts.ring(context, 2));
+
+                    assertThat(node.head().height()).isGreaterThan(height);
+                    assertThat(node.now()).isAfter(clock.instant().plus(Duration.ofDays(29)));
+                });
     }
 
     @Test

@@ -109,7 +109,10 @@ final class Wordings {
         String sender = version.consents().get(0).party().host();
         Hash dossier = dossierOf(id.agreement(), version.terms().wording(), organisation.id());
         Instant failedAt = failedSenders.getOrDefault(sender, Instant.EPOCH);
-        Operation.require(HostDelays.hasElapsed(failedAt, FAILURE_BACKOFF, organisation.kit().hostTime()), "WordingWithheld");
+        Operation.require(
+                HostDelays.hasElapsed(
+                        failedAt, FAILURE_BACKOFF, organisation.kit().hostTime()),
+                "WordingWithheld");
         Wording sent;
         try {
             sent = organisation

@@ -32,7 +32,8 @@ final class BillingTask {
     }
 
     void run(Clerk clerk) {
-        if (!HostDelays.hasElapsed(revertedAt, REVERT_BACKOFF, organisation.kit().hostTime())) {
+        if (!HostDelays.hasElapsed(
+                revertedAt, REVERT_BACKOFF, organisation.kit().hostTime())) {
             return;
         }
         Instant now = organisation.kit().now();

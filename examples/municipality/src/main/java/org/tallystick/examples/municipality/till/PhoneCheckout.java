@@ -81,7 +81,8 @@ final class PhoneCheckout {
 
     /** A code expires by the host's clock, and a pass when the contract no longer accepts it. */
     synchronized boolean isExpired(Instant now) {
-        return pass.map(signed -> ledgerTime.instant().isAfter(signed.statement().validUntil()))
+        return pass.map(signed ->
+                        ledgerTime.instant().isAfter(signed.statement().validUntil()))
                 .orElseGet(() -> HostDelays.hasElapsed(seenAt, IDLE_TIMEOUT, now));
     }
 

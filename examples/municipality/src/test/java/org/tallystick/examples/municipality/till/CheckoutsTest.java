@@ -188,6 +188,7 @@ class CheckoutsTest {
             assertThatThrownBy(() -> checkouts.shownTo(SHOP, "no digit", NOW)).hasMessage("NotShowing");
         }
 
-        assertThatThrownBy(() -> checkouts.shownTo(SHOP, shown.digits(), corrected)).hasMessage("NotShowing");
+        assertThatThrownBy(() -> checkouts.shownTo(SHOP, shown.digits(), corrected))
+                .hasMessage("NotShowing");
     }
 }

@@ -65,7 +65,8 @@ class ReadScenariosTest extends CustodianScenarioFixture {
         setClocks(List.of(TOWN, NEIGHBOUR, ARCHIVE, AUDITOR), hour);
         Hash commitment = depositEverywhere(0);
         setClocks(List.of(TOWN, NEIGHBOUR, ARCHIVE, AUDITOR), Duration.ZERO);
-        assertThat(cluster.machine(AUDITOR).ledger().now()).isAfter(Instant.ofEpochMilli(SimClock.EPOCH_MS).plus(hour));
+        assertThat(cluster.machine(AUDITOR).ledger().now())
+                .isAfter(Instant.ofEpochMilli(SimClock.EPOCH_MS).plus(hour));
         assertThat(read(AUDITOR, commitment).name()).isEqualTo(CHILD);
 
         setClocks(CUSTODIANS, ReadTicket.LIFETIME.multipliedBy(2));
