@@ -244,16 +244,13 @@ public final class RocksDbStorage implements Storage {
     private LedgerStore open(Format expected, DirectoryLock lock, boolean isForPruning) throws IOException {
         Path databaseDirectory = directory.resolve("db");
         Interrupts.shield(() -> {
+            if (marker.isPresent()) { // first, since a reinstated database has no mark
+                marker.get().requireLatestOrDeclared(databaseDirectory);
+            }
             quarantineArea().reinstateIfIntact(expected);
             return null;
         });
         Directories.requireDatabaseOrNothing(databaseDirectory);
-        if (marker.isPresent()) {
-            Interrupts.shield(() -> {
-                marker.get().requireLatestOrDeclared(databaseDirectory);
-                return null;
-            });
-        }
         keepCorruptLogs(databaseDirectory, expected);
         Database database = Database.open(databaseDirectory, options, memory, expected, isForPruning);
         try {

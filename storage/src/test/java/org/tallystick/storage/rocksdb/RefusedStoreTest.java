@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -225,6 +226,28 @@ class RefusedStoreTest {
 
         assertThat(openedHeight()).isEqualTo(height);
         assertThat(files(storage.directory(), "db.*")).containsExactly(database);
+        assertThat(openedHeight()).isEqualTo(height);
+    }
+
+    /** The copy lacks the votes that the node has cast since. */
+    @Test
+    void anOlderCopyOfAStoreWithAnIntactQuarantinedDatabaseIsRefused() throws IOException {
+        quarantineAsRelease010();
+        Path copy = directory.resolve("copy");
+        try (Stream<Path> files = Files.walk(storage.directory())) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(storage.directory().relativize(file)));
+            }
+        }
+        grow(8);
+        AtomicFiles.deleteTree(storage.directory());
+        Files.move(copy, storage.directory());
+
+        StorageException refusal = refusal();
+
+        assertThat(refusal).isNotNull().returns(Kind.LOST, StorageException::kind);
+        String code = refusal.getMessage().replaceAll("(?s).*declare-loss=(\\w+).*", "$1");
+        storage = storage.withMarker(directory.resolve("witness"), Set.of(code));
         assertThat(openedHeight()).isEqualTo(height);
     }
 
