@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -54,17 +55,21 @@ class BlockingCallbacksTest extends RemoteFixture {
     /** Occupies every callback thread until the test ends, and leaves some callbacks queued. */
     private CompletableFuture<Void> blockAllThreads() {
         AtomicInteger blocked = new AtomicInteger();
-        Thread test = Thread.currentThread();
-        CompletableFuture<Void> callbacks = all(
-                2 * SystemRuntime.MAX_BLOCKED,
+        CompletableFuture<Void> callbacks = appendAndBlock(2 * SystemRuntime.MAX_BLOCKED, blocked);
+        await().atMost(SOON).until(() -> blocked.get() == SystemRuntime.MAX_BLOCKED);
+        return callbacks;
+    }
+
+    private CompletableFuture<Void> appendAndBlock(int count, AtomicInteger blocked) {
+        Thread caller = Thread.currentThread();
+        return all(
+                count,
                 i -> log.append("order " + i).thenRun(() -> {
-                    if (!Thread.currentThread().equals(test)) {
+                    if (!Thread.currentThread().equals(caller)) {
                         blocked.incrementAndGet();
                         released.join();
                     }
                 }));
-        await().atMost(SOON).until(() -> blocked.get() == SystemRuntime.MAX_BLOCKED);
-        return callbacks;
     }
 
     @ParameterizedTest(name = "remote: {0}")
@@ -97,6 +102,22 @@ class BlockingCallbacksTest extends RemoteFixture {
         released.complete(null);
         assertThat(callbacks).succeedsWithin(SOON);
         await().atMost(SOON).until(() -> !node.health().describe().contains("callbacks"));
+    }
+
+    @Test
+    void blockedCallbacksOfAListenersWritesDoNotHoldUpTheGateway() {
+        start(false);
+        log.append("first").join();
+        AtomicInteger blocked = new AtomicInteger();
+        AtomicBoolean isFirstBlock = new AtomicBoolean(true);
+        keep(node.chain().subscribe(1, block -> {
+            if (isFirstBlock.getAndSet(false)) {
+                var unused = appendAndBlock(3 * SystemRuntime.MAX_BLOCKED, blocked);
+            }
+        }));
+        await().atMost(SOON).until(() -> blocked.get() >= 2 * SystemRuntime.MAX_BLOCKED);
+
+        assertThat(connect(first.uri()).account(Town.FAMILY).call(grant(1))).succeedsWithin(SOON);
     }
 
     @Test

@@ -10,6 +10,7 @@ import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.internal.lifecycle.StoredHead;
+import org.tallystick.internal.runtime.Requester;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.LedgerException;
 import org.tallystick.node.NodeSettings;
@@ -128,7 +129,7 @@ final class GovernanceWorker implements AutoCloseable {
     /** Completes on another thread, since a callback may wait for the next goal. */
     private synchronized void finish(CompletableFuture<Void> result, Runnable completion) {
         if (goals.remove(result) != null) {
-            callbacks.execute(completion);
+            callbacks.execute(() -> Requester.runApplicationCode(completion));
         }
     }
 

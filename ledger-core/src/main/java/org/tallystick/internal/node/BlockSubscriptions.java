@@ -19,6 +19,7 @@ import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.Subscription;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.runtime.Requester;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -90,6 +91,7 @@ final class BlockSubscriptions {
 
     private final class Feed implements Subscription, ListenerExecutor {
         private final BlockListener listener;
+        private final Executor caller = Requester.isApplication() ? Requester::runApplicationCode : Runnable::run;
         private final CompletableFuture<Void> ended = new CompletableFuture<>();
         private final AtomicInteger woken = new AtomicInteger(); // 0 while waiting for a new block
         private volatile boolean terminated;
@@ -180,7 +182,7 @@ final class BlockSubscriptions {
         /** Returns whether the call succeeded. */
         private boolean callListener(long height, Runnable call) {
             try {
-                call.run();
+                caller.execute(call);
                 return true;
             } catch (Throwable e) { // an application's listener must not fail the node
                 fail(

@@ -12,6 +12,7 @@ import org.tallystick.api.Health;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.internal.runtime.Completion;
+import org.tallystick.internal.runtime.Requester;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -73,7 +74,7 @@ final class HealthWatch {
     /** A listener's exception is not a warning, which would change the health and call the listener again. */
     private static void notifyListener(Consumer<Health> listener, Health now) {
         try {
-            listener.accept(now);
+            Requester.runApplicationCode(() -> listener.accept(now));
         } catch (RuntimeException | Error e) {
             LOG.error("the health listener threw an exception", SafeText.thrown(e));
         }

@@ -16,6 +16,9 @@ import java.util.function.BiFunction;
  *
  * <p>Invariant: a completion moves to a pool that its waiter does not run in, and whose tasks wait only for deeper pools. So the
  * deepest pool always drains, and then all others. While no callback blocks, nothing moves and the order is that of submission.
+ *
+ * <p>The request of a callback that has returned has no known waiter, yet blocked callbacks may depend on it, as through a
+ * semaphore. Such completions share one further pool.
  */
 final class CallbackBypass {
     private final BiFunction<String, CallbackBypass, Executor> newPool;
@@ -29,34 +32,36 @@ final class CallbackBypass {
         this.newPool = newPool;
     }
 
-    /** Remembers a queued completion that has a waiter, and forgets the oldest ones that no longer do. */
+    /** Remembers a queued completion that may be awaited, and forgets the oldest ones that have started. */
     synchronized void add(Completion completion) {
-        while (!awaited.isEmpty() && awaited.element().waiter(true) == null) {
+        while (!awaited.isEmpty() && !awaited.element().mayBeAwaited()) {
             awaited.remove();
         }
         awaited.add(completion);
     }
 
     /**
-     * Moves the completions whose requesters are running. One that a thread merely joins moves only if the executor has no thread
-     * left, since that thread may rely on earlier callbacks having run.
+     * Moves the completions whose requesters are running. The others move only if the executor has no thread left, since a
+     * thread that joins one may rely on earlier callbacks having run.
      */
     void moveAwaited(boolean isSaturated) {
         List<Completion> moving = new ArrayList<>();
         synchronized (this) {
-            awaited.removeIf(completion -> completion.waiter(true) == null
-                    || (completion.waiter(isSaturated) != null && moving.add(completion)));
+            awaited.removeIf(completion -> !completion.mayBeAwaited()
+                    || ((isSaturated || completion.waiter(false) != null) && moving.add(completion)));
         }
         moving.forEach(this::move);
     }
 
-    /** Runs a completion in the pool of its waiter; false if it has none. */
+    /** Runs a completion in the pool of its waiter; false if nobody can be waiting for it. */
     boolean move(Completion completion) {
-        Requester waiter = completion.waiter(true);
-        if (waiter != null) {
-            String suffix = "-" + waiter.kind.name().toLowerCase(Locale.ROOT) + waiter.depth;
-            pools.computeIfAbsent(suffix, name -> newPool.apply(name, this)).execute(() -> completion.runFor(waiter));
+        if (!completion.mayBeAwaited()) {
+            return false;
         }
-        return waiter != null;
+        Requester waiter = completion.waiter(true);
+        String suffix =
+                waiter == null ? "-follow-ups" : "-" + waiter.kind.name().toLowerCase(Locale.ROOT) + waiter.depth;
+        pools.computeIfAbsent(suffix, name -> newPool.apply(name, this)).execute(() -> completion.runFor(waiter));
+        return true;
     }
 }

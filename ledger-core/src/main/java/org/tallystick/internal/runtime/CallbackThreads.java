@@ -71,7 +71,7 @@ final class CallbackThreads implements Executor {
 
     @Override
     public void execute(Runnable task) {
-        if (task instanceof Completion completion && completion.waiter(true) != null && onAwaited(completion)) {
+        if (task instanceof Completion completion && completion.mayBeAwaited() && onAwaited(completion)) {
             return;
         }
         queue.execute(task);
@@ -80,7 +80,7 @@ final class CallbackThreads implements Executor {
         }
     }
 
-    /** Called when a completion for this executor has a waiter. Returns whether it has moved to the bypass at once. */
+    /** Called when a completion for this executor may be awaited. Returns whether it has moved to the bypass at once. */
     boolean onAwaited(Completion completion) {
         if (full) {
             return bypass.move(completion);

@@ -111,6 +111,11 @@ public final class Completion implements Runnable {
         return includingJoiner && isDeeper(joiner, running) ? joiner : running;
     }
 
+    /** Returns whether it has not started, and has a joiner or a requester, even one that has ended. */
+    synchronized boolean mayBeAwaited() {
+        return requester != null || joiner != null;
+    }
+
     private static boolean isDeeper(Requester candidate, Requester other) {
         return candidate != null && (other == null || candidate.depth > other.depth);
     }

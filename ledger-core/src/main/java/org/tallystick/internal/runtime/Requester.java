@@ -58,6 +58,17 @@ public final class Requester {
         body.run();
     }
 
+    /** Runs code of the application on a thread of the library, so that its callbacks take no threads of the services. */
+    public static void runApplicationCode(Runnable code) {
+        runCallback(code, null);
+    }
+
+    /** Returns whether the calling thread runs code of the application. */
+    public static boolean isApplication() {
+        Requester caller = current();
+        return caller == null || caller.kind == Kind.APPLICATION;
+    }
+
     static boolean isLedger() {
         Requester caller = current();
         return caller != null && caller.kind == Kind.LEDGER;

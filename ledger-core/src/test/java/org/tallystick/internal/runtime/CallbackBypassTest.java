@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -101,6 +102,18 @@ class CallbackBypassTest {
         started.complete(null);
 
         assertThat(all(chained)).succeedsWithin(SOON);
+    }
+
+    @Test
+    void callbacksThatLimitTheirRequestsWithASemaphoreComplete() {
+        Semaphore permits = new Semaphore(1);
+        CompletableFuture<Void> done = all(many(() -> request().thenCompose(first -> {
+            permits.acquireUninterruptibly();
+            return request().thenRun(permits::release);
+        })));
+        started.complete(null);
+
+        assertThat(done).succeedsWithin(SOON);
     }
 
     @Test
