@@ -67,7 +67,7 @@ final class GrowthSamples {
             () -> WIDE,
             () -> "UTF8",
             () -> "ab",
-            () -> new StringBuilder("ab"),
+            () -> new StringBuilder("ab").reverse(),
             () -> new char[] {'€'},
             () -> new byte[1_500],
             () -> Base64.getEncoder().encode(new byte[300]),

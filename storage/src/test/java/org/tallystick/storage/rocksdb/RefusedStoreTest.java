@@ -264,7 +264,7 @@ class RefusedStoreTest {
 
     @Test
     void aReplacementWithSomeOfTheBlocksIsKeptAside() throws IOException {
-        storage.quarantine(CHAIN).orElseThrow();
+        assertThat(storage.quarantine(CHAIN)).isPresent();
         grow(1);
         Files.delete(quarantined.resolve(Quarantine.VERDICT_FILE));
 
@@ -275,7 +275,7 @@ class RefusedStoreTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aReplacementThatIsAheadOrOnAnotherBranchStays(boolean isAhead) throws IOException {
-        storage.quarantine(CHAIN).orElseThrow();
+        assertThat(storage.quarantine(CHAIN)).isPresent();
         grow(isAhead ? 9 : 3);
         if (!isAhead) {
             try (LedgerStore store = storage.open(CHAIN, 1)) {
@@ -293,7 +293,7 @@ class RefusedStoreTest {
 
     /** Leaves an intact database in quarantine, and one at the genesis that the marker has counted. */
     private void quarantineAsRelease010() throws IOException {
-        storage.quarantine(CHAIN).orElseThrow();
+        assertThat(storage.quarantine(CHAIN)).isPresent();
         assertThat(openedHeight()).isZero();
         Files.deleteIfExists(quarantined.resolve(Quarantine.VERDICT_FILE));
     }

@@ -68,7 +68,7 @@ public final class GrowthPrices {
     /** Charges for what a buffer has gained. Any later character can double the width of a builder's, so all count as wide. */
     public static void appended(Object content, int lengthBefore, ExecutionLimiter limiter, long mark) {
         if (limiter.chargesGrowth()) {
-            long gained = length(content) - lengthBefore;
+            long gained = (long) length(content) - lengthBefore;
             int width = content instanceof StringBuilder || content instanceof String ? Character.BYTES : 1;
             limiter.topUp(mark, gained, gained * width * BUFFER_FACTOR);
         }
