@@ -84,17 +84,7 @@ class JoinBySnapshotIT {
             AccountClient account = cluster.node(0).account(PrivateKey.generate(new SecureRandom()));
             Hash asset = TokenContract.assetId(account.id(), "EUR");
             call(account, TokenCalls.issue("EUR", account.id(), 1_000_000));
-            List<CompletableFuture<SubmitResult>> transfers = new ArrayList<>();
-            for (int i = 0; i < 300; i++) {
-                AccountId to = AccountCodec.idOf(
-                        PrivateKey.generate(new SecureRandom()).publicKey());
-                transfers.add(account.callForOutcome(TokenContract.ID, TokenCalls.transfer(asset, to, 1)));
-                if (i % 60 == 59) {
-                    for (CompletableFuture<SubmitResult> transfer : transfers) {
-                        transfer.get(30, TimeUnit.SECONDS).resultOrThrow();
-                    }
-                }
-            }
+            payNewAccounts(account, asset);
             cluster.release(new Visits());
             account.callForOutcome(new Visits().id(), new Visits().codec().encode(new Visits.Visit(7)))
                     .get(30, TimeUnit.SECONDS)
@@ -143,6 +133,20 @@ class JoinBySnapshotIT {
             checkRebuild(again, cluster.node(0), new TokenContract.Holding(asset, account.id()));
             cluster.stop(4);
             assertThat(TokenLedger.verifyStore(cluster, 4).findings()).isEmpty();
+        }
+    }
+
+    private static void payNewAccounts(AccountClient account, Hash asset) throws Exception {
+        List<CompletableFuture<SubmitResult>> transfers = new ArrayList<>();
+        for (int i = 0; i < 300; i++) {
+            AccountId to =
+                    AccountCodec.idOf(PrivateKey.generate(new SecureRandom()).publicKey());
+            transfers.add(account.callForOutcome(TokenContract.ID, TokenCalls.transfer(asset, to, 1)));
+            if (i % 60 == 59) {
+                for (CompletableFuture<SubmitResult> transfer : transfers) {
+                    transfer.get(30, TimeUnit.SECONDS).resultOrThrow();
+                }
+            }
         }
     }
 

@@ -1,6 +1,5 @@
 package org.tallystick.application.internal.client;
 
-import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Deque;
 import java.util.List;
@@ -20,6 +19,7 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
+import org.tallystick.internal.crypto.AesGcm;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Fee;
@@ -59,7 +59,6 @@ public final class TransactionSender {
     private final Signer key;
     private final AccountId account;
     private final Deque<FreeLane> freeLanes = new ConcurrentLinkedDeque<>();
-    private final SecureRandom random = new SecureRandom();
     private final AtomicInteger lanes = new AtomicInteger();
     private volatile Optional<Fee> maxFee = Optional.empty(); // present once the ledger is known to have fees
 
@@ -134,14 +133,18 @@ public final class TransactionSender {
         NextInLane next = read(NextInLane.class, sender.get(path, lane.height()));
         return Transaction.builder(chainId, account)
                 .laneAndSequence(next.lane(), next.sequence())
-                .validUntil(next.validUntil().minusMillis(random.nextLong(VALIDITY_JITTER_MILLIS)))
+                .validUntil(next.validUntil().minusMillis(randomBelow(VALIDITY_JITTER_MILLIS)))
                 .call(codec.id(), codec.encode(call))
                 .resourceLimit(varied(next.resourceLimit()));
     }
 
     /** Equal calls of two processes must differ, or they are one transaction that is reported to both. */
-    private long varied(long resourceLimit) {
-        return resourceLimit - random.nextLong(Math.max(resourceLimit, 0) / LIMIT_DIVISOR + 1);
+    private static long varied(long resourceLimit) {
+        return resourceLimit - randomBelow(Math.max(resourceLimit, 0) / LIMIT_DIVISOR + 1);
+    }
+
+    private static long randomBelow(long bound) {
+        return Math.floorMod(Hash.of(AesGcm.random(Hash.SIZE)).word(0), bound);
     }
 
     /** The fee limit is derived from the genesis, which the chain id commits to, so a gateway cannot raise it. */
