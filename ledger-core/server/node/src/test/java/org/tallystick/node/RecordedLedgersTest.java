@@ -29,6 +29,8 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.AppendOnlyLog;
 import org.tallystick.api.BuildInfo;
 import org.tallystick.api.GenesisFile;
+import org.tallystick.api.HistoryQuery;
+import org.tallystick.api.KeyHistory;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.api.bootstrap.LedgerBuilder;
@@ -238,6 +240,37 @@ class RecordedLedgersTest {
             assertThat(log.as(early).append("still allowed").join()).isEqualTo(4);
             assertThat(log.prove(0).join().verify(ledger.lightClient()).text()).isEqualTo("entry");
             assertReplays(ledger);
+        }
+    }
+
+    @Test
+    @Timeout(120)
+    void theHistoryOfTheFirstReleasesLedgerIsRebuiltAcrossAProtocolUpgrade(@TempDir Path directory) throws Exception {
+        unzip(KEPT.resolve("0.10.0.zip"), directory);
+        Genesis genesis = GenesisFile.load(directory.resolve("genesis.json"));
+        HistoryQuery<Amount> balance = HistoryQuery.of(
+                new TokenContract().balances(),
+                new TokenContract.Holding(TokenContract.assetId(ISSUE.to(), "EUR"), ISSUE.to()));
+        Path backup = directory.resolve("upgraded.backup");
+        KeyHistory<Amount> whole;
+        try (Ledger ledger = node(genesis, directory.resolve("store")).open()) {
+            AccountClient owner = ledger.account(OWNER);
+            owner.call(new GovernanceContract.Propose(ledger.governance().proposal(Release.protocol(3, 0))))
+                    .join();
+            await().atMost(WAIT).until(() -> ledger.config().parameters().protocol() == 3);
+            owner.call(ISSUE).join();
+            whole = ledger.history(balance).join();
+            ledger.operations().backup(backup).join();
+        }
+        Path restored = directory.resolve("restored");
+        LedgerStores.restore(backup, RocksDbStorage.at(restored), genesis, new BftEngine());
+
+        try (Ledger other = node(genesis, restored)
+                .identity(Identity.of(key(5), Optional.empty()))
+                .open()) {
+            assertThatThrownBy(other.history(balance)::join).hasMessageContaining("rebuild-history");
+            other.operations().rebuildHistory().join();
+            assertThat(other.history(balance).join().changes()).hasSize(4).isEqualTo(whole.changes());
         }
     }
 
