@@ -140,7 +140,7 @@ public interface Health {
         /** Returns what was observed. It may contain network addresses. */
         String text();
 
-        /** Returns who must do what; empty for a {@link Cause#NOTICE}. It contains no network address. */
+        /** Returns who must do what; empty if the text includes it. It contains no network address. */
         String remedy();
 
         /** Returns false if the condition may be intended, such as a one-way link, or if other problems must be resolved first. */

@@ -96,12 +96,81 @@ class AttachmentMirrorIT {
         node.backUp();
         Hash later = node.deposit("Daan");
         node.loseAndRestore();
-        node.clockError = Duration.ofHours(2);
 
         node.openWithMirror(lossCodeIn(catchThrowable(node::openWithMirror).getMessage()));
 
         assertThat(node.awaitFinding("does not name 1")).contains("restore a later backup");
         assertThat(filesOf(later, node.mirror)).hasSize(1);
+    }
+
+    @Test
+    void aStartBeforeTheRestoreLeavesTheMirrorAlone() throws IOException {
+        Hash bill = depositAndLoseAllButTheKeys();
+
+        node.openWithMirror();
+        assertThat(node.awaitFinding("has run before"))
+                .contains("restore", "setting(\"declare-loss\"")
+                .doesNotContain("LedgerBuilder");
+        node.defineClass(30, 0);
+        assertThatThrownBy(() -> node.deposit("Daan")).hasMessageContaining("attachment-mirror");
+        node.openWithMirror();
+        node.awaitFinding("has run before");
+        assertThatThrownBy(() -> node.deposit("Daan")).hasMessageContaining("attachment-mirror");
+        assertThat(filesOf(bill, node.home)).isEmpty();
+
+        node.loseAndRestore();
+        node.openWithMirror(lossCodeIn(catchThrowable(node::openWithMirror).getMessage()));
+        assertThat(node.read(bill)).isEqualTo("Saartje");
+    }
+
+    @Test
+    void aRestoreIntoTheDirectoryOfTheEmptyChainBringsTheAttachmentsBack() throws IOException {
+        Hash bill = depositAndLoseAllButTheKeys();
+        node.openWithMirror();
+        node.defineClass(30, 0);
+        node.awaitFinding("has run before");
+
+        node.restoreBlocks();
+        node.openWithMirror();
+        node.openWithMirror(lossCodeIn(node.awaitFinding("another or a newer store")));
+
+        assertThat(node.read(bill)).isEqualTo("Saartje");
+    }
+
+    @Test
+    void aMirrorThatIsSetLaterOnAnEmptyChainIsUsedOnlyAfterADeclaredLoss() throws IOException {
+        Hash bill = depositAndLoseAllButTheKeys();
+        node.open(same -> same);
+        node.defineClass(30, 0);
+
+        node.openWithMirror();
+        node.openWithMirror(lossCodeIn(node.awaitFinding("has run before")));
+
+        assertThat(node.read(node.deposit("Daan"))).isEqualTo("Daan");
+        node.awaitFinding("does not name 1");
+        assertThat(filesOf(bill, node.mirror)).hasSize(1);
+    }
+
+    @Test
+    void anEmptyChainCanContinueWithAnEmptyMirror() throws IOException {
+        depositAndLoseAllButTheKeys();
+        node.openWithMirror();
+        node.defineClass(30, 0);
+        node.awaitFinding("has run before");
+        Path empty = Files.createDirectory(directory.resolve("empty"));
+
+        node.open(builder -> builder.setting("attachment-mirror", empty.toString()));
+
+        assertThat(filesOf(node.deposit("Daan"), empty)).hasSize(1);
+    }
+
+    private Hash depositAndLoseAllButTheKeys() throws IOException {
+        node.openWithMirror();
+        node.defineClass(30, 0);
+        Hash bill = node.deposit("Saartje");
+        node.backUp();
+        node.loseAllButTheKeys();
+        return bill;
     }
 
     @Test

@@ -172,13 +172,18 @@ final class SoleCustodianFixture implements AutoCloseable {
     /** Deletes the node's directory, and restores what {@link #backUp} has saved. */
     void loseAndRestore() throws IOException {
         Genesis genesis = ledger.genesis();
+        loseAllButTheKeys();
+        restore(genesis);
+    }
+
+    /** Deletes the node's directory, and puts back only the keys and the genesis. */
+    void loseAllButTheKeys() throws IOException {
         close();
         AtomicFiles.deleteTree(home);
         Files.createDirectory(home);
         for (String name : KEY_FILES) {
             Files.copy(backups.resolve(name), home.resolve(name));
         }
-        restore(genesis);
     }
 
     /** Replaces only the blocks by those of the backup. */

@@ -30,6 +30,7 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingsFile;
 import org.tallystick.node.internal.DevelopmentReleases;
+import org.tallystick.node.internal.LossRemedy;
 import org.tallystick.node.internal.setup.ChangedContracts;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.spi.storage.StorageException;
@@ -306,7 +307,8 @@ public final class TallystickBuilder {
         NodeSettings settings = home.settings();
         Optional<SqlProjection> projection =
                 settings.flag(Setting.PROJECTION) ? Optional.of(SqlProjection.embedded(directory)) : Optional.empty();
-        LedgerBuilder node = settings.addServices(settings.builder(own).service(unreleased), projection);
+        LedgerBuilder node = settings.builder(own).service(unreleased).service(LossRemedy.EMBEDDED);
+        settings.addServices(node, projection);
         if (servesCli) {
             controlServer(settings).ifPresent(node::service);
         }
@@ -331,9 +333,7 @@ public final class TallystickBuilder {
 
     /** The node's messages name the builder methods that this class calls with the setting's value. */
     private static String withJavaRemedy(String message) {
-        String text = message.replaceFirst(
-                "declare-loss=(\\w+) \\(in Java: [\\w.]+\\)",
-                "declare-loss=$1 (in Java: setting(\"declare-loss\", \"$1\"))");
+        String text = LossRemedy.EMBEDDED.reword(message);
         return text.endsWith(".") ? text : text + ".";
     }
 

@@ -41,8 +41,19 @@ public final class Findings {
         return Finding.of(finding.cause(), finding.peer(), finding.text(), finding.remedy(), false, finding.details());
     }
 
+    /** A sentence that offers to declare a loss starts the notice's remedy, so that a service can reword it. */
     public static Finding notice(String text) {
-        return of(Cause.NOTICE, text);
+        Finding whole = of(Cause.NOTICE, text);
+        int end = text.lastIndexOf(". ", text.indexOf("declare-loss="));
+        return end < 0
+                ? whole
+                : Finding.of(
+                        Cause.NOTICE,
+                        whole.peer(),
+                        text.substring(0, end + 1),
+                        text.substring(end + 2),
+                        whole.needsAttention(),
+                        whole.details());
     }
 
     public static List<Finding> notices(List<String> texts) {

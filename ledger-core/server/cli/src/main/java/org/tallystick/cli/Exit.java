@@ -36,6 +36,7 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.SafeText;
+import org.tallystick.node.internal.LossRemedy;
 import org.tallystick.signers.DeviceException;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.transport.TransportException;
@@ -147,7 +148,8 @@ enum Exit {
         } else if (codeFor(error) == FAILED) {
             return FAILED.because(HostEnvironment.explain(error).orElseGet(error::toString));
         }
-        return codeFor(error).because(SafeText.line(Objects.requireNonNullElse(error.getMessage(), error.toString())));
+        String message = Objects.requireNonNullElse(error.getMessage(), error.toString());
+        return codeFor(error).because(SafeText.line(LossRemedy.SETTING.reword(message)));
     }
 
     private static String problemOf(FileSystemException error) {

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.model.LedgerException;
+import org.tallystick.spi.storage.StorageException;
 
 /** The exit codes and sentences for faults of the surroundings. */
 class ExitTest {
@@ -29,6 +30,16 @@ class ExitTest {
         assertThat(Exit.of(fault).exit).isEqualTo(expected);
         assertThat(Exit.of(new LedgerException("it cannot be written", fault)).exit)
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void aLossIsDeclaredWithTheSettingAlone() {
+        StorageException lost = new StorageException(
+                StorageException.Kind.LOST,
+                "start it with the setting declare-loss=0a1b (in Java: LedgerBuilder.declareLoss)",
+                null);
+
+        assertThat(Exit.of(lost).getMessage()).isEqualTo("start it with the setting declare-loss=0a1b");
     }
 
     @Test

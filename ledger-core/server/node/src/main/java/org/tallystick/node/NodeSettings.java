@@ -58,6 +58,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 import org.tallystick.node.internal.DefaultLedger;
+import org.tallystick.node.internal.LossRemedy;
 import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.projection.SqlProjection;
@@ -235,6 +236,7 @@ public final class NodeSettings implements AutoCloseable {
             Optional<SqlProjection> projection,
             Optional<HttpGateway> gateway,
             Optional<Function<String, Optional<Ledger>>> tenants) {
+        node.service(LossRemedy.SETTING);
         projection.ifPresent(node::service);
         extensions.install(new InstallContext(this, node, gateway, tenants));
         loadedApplication()

@@ -7,8 +7,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.model.Hash;
+import org.tallystick.spi.attachments.AttachmentLink;
 import org.tallystick.spi.attachments.CustodianSetup;
 import org.tallystick.spi.attachments.MirrorSetup;
 
@@ -18,6 +21,7 @@ import org.tallystick.spi.attachments.MirrorSetup;
  *
  * <p>The mirror is opened on first use, and again after it was unreachable. Once the {@link MirrorRecord} exists, only that
  * mirror is accepted, until the operator declares it lost. Receipts report that loss like that of the node's own store.
+ * Without that record, a mirror that has files is accepted only if the ledger names one of them.
  */
 final class AttachmentMirror {
 
@@ -41,14 +45,16 @@ final class AttachmentMirror {
     private final boolean isRequired;
     private final CustodianStore own;
     private final MirrorRecord record;
+    private final AttachmentLink link;
     private volatile Optional<SealedFiles> opened = Optional.empty(); // written under this
     private volatile Optional<String> writeFailure = Optional.empty(); // of the last copy
 
-    AttachmentMirror(CustodianSetup node, CustodianStore own) throws IOException {
+    AttachmentMirror(CustodianSetup node, CustodianStore own, AttachmentLink link) throws IOException {
         this.setup = node.mirror();
         this.isRequired = node.needsSecondCopy();
         this.own = own;
         this.record = own.mirrorRecord();
+        this.link = link;
         if (setup.isPresent() && !record.exists() && own.files().label().lossDeclared()) {
             record.expectAny(own.salts().next());
         }
@@ -91,12 +97,58 @@ final class AttachmentMirror {
             return opened.get();
         }
         opened = Optional.empty();
+        requireKnownToLedger();
         try {
             opened = Optional.of(open(setup.orElseThrow(() -> new IOException("attachment-mirror is no longer set"))));
             return opened.get();
         } catch (IOException e) {
             throw unreachable(e);
         }
+    }
+
+    /**
+     * Throws if the mirror's files are all that is left of an earlier run. Using it would destroy them as unreferenced deposits,
+     * although a backup may name them. Call only while the node is in sync.
+     */
+    synchronized void requireKnownToLedger() throws UnavailableException {
+        if (setup.isEmpty() || record.exists()) {
+            return;
+        }
+        Set<Hash> held = listAttachments(setup.get());
+        if (held.isEmpty() || (link.hasRegistry() && held.stream().anyMatch(this::isRegistered))) {
+            return;
+        }
+        String finding = "This node has run before: the attachment mirror" + place() + " has " + held.size()
+                + " attachments, and the ledger names none of them";
+        StoreLossException loss =
+                new StoreLossException(finding, "blocks of " + held.size() + " files " + fingerprintOf(held));
+        if (!own.declaredLosses().contains(loss.code())) {
+            throw new UnavailableException(
+                    finding + ". The node keeps them, and accepts no deposit as a sole custodian. Stop it, and restore"
+                            + " its latest backup. If there is none, set attachment-mirror to an empty directory, or"
+                            + " have them destroyed with the setting declare-loss=" + loss.code()
+                            + " (in Java: LedgerBuilder.declareLoss).",
+                    loss);
+        }
+    }
+
+    /** Makes the loss code specific to these files, so that it does not cover a later loss. */
+    private static long fingerprintOf(Set<Hash> commitments) {
+        return commitments.stream()
+                .mapToLong(commitment -> commitment.toHex().hashCode())
+                .sum();
+    }
+
+    private Set<Hash> listAttachments(MirrorSetup mirror) throws UnavailableException {
+        try {
+            return SealedFile.commitmentsIn(mirror.store().open());
+        } catch (IOException e) {
+            throw unreachable(e);
+        }
+    }
+
+    private boolean isRegistered(Hash commitment) {
+        return link.query(new EntryOf(commitment)).isPresent();
     }
 
     private static boolean isPresent(SealedFiles files) {

@@ -56,7 +56,7 @@ public final class AttachmentService implements CustodianService {
             NodeRuntime nodeRuntime,
             SignatureVerifier verifier)
             throws IOException {
-        AttachmentMirror mirror = new AttachmentMirror(setup, store);
+        AttachmentMirror mirror = new AttachmentMirror(setup, store, link);
         CustodianRuntime runtime = new CustodianRuntime(nodeRuntime);
         this.channel = new SealedChannel(link::send, link::bulkBytesReceived, runtime, link.chainId());
         this.context = new CustodianContext(

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
@@ -152,10 +151,7 @@ record CustodianStore(
             StoreLabel label,
             VolumeMarker marker,
             Predicate<Set<Hash>> lacksALastCopy) {
-        Set<Hash> present = existingFiles.entrySet().stream()
-                .flatMap(file -> SealedFile.named(file.getKey(), file.getValue()).stream())
-                .map(SealedFile::commitment)
-                .collect(Collectors.toSet());
+        Set<Hash> present = SealedFile.commitmentsIn(existingFiles);
         long missing = marker.held() - present.size();
         if (missing <= 0 || !lacksALastCopy.test(present)) {
             return Optional.empty();

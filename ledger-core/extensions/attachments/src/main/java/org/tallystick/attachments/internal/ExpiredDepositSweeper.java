@@ -5,8 +5,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
 import org.tallystick.contract.attachments.AttachmentsContract;
@@ -46,8 +48,11 @@ final class ExpiredDepositSweeper {
     /** Withdrawn deposits, retained until their expiry because a transfer may still be in flight. Bounded by the on-chain rows. */
     private final Map<Hash, Instant> withdrawn = new HashMap<>();
 
+    /** Files that were found without an entry in a grace period, and are neither erased nor registered yet. */
+    private final Set<Hash> rolledBack = new HashSet<>();
+
     private long withdrawalsRead; // the number of the last withdrawal read
-    private volatile int deferredFiles; // files whose erasure the last round deferred
+    private volatile int rolledBackCount;
 
     ExpiredDepositSweeper(CustodianContext parts, UnreferencedDeposits unreferenced) {
         this.link = parts.link();
@@ -68,11 +73,12 @@ final class ExpiredDepositSweeper {
     void reset() {
         withdrawalsRead = 0;
         withdrawn.clear();
+        rolledBack.clear();
     }
 
     /** Thread-safe. */
     List<String> warnings() {
-        int count = deferredFiles;
+        int count = rolledBackCount;
         return count == 0
                 ? List.of()
                 : List.of("The ledger seems to have been rolled back, and does not name " + count
@@ -102,12 +108,16 @@ final class ExpiredDepositSweeper {
             }
         }
         boolean isReprieved = gracePeriod.isActive(); // last, since restoring a file from the mirror starts it
-        deferredFiles = isReprieved ? expiredDeposits.size() : 0;
-        if (!isReprieved) {
+        if (isReprieved) {
+            rolledBack.addAll(expiredDeposits);
+            rolledBack.addAll(unreferenced.found());
+        } else {
             files.erase(expiredDeposits);
             expiredDeposits.forEach(unreferenced::remove);
         }
         eraseWithdrawn();
+        rolledBack.retainAll(unreferenced.all());
+        rolledBackCount = rolledBack.size();
         if (needsLaterBlock && timeBlocks.tryAcquire(1, runtime.nanoTime())) {
             return registry.call(TIME_BLOCK).thenCompose(block -> runtime.delay(PAUSE_AFTER_TIME_BLOCK));
         }

@@ -66,7 +66,12 @@ final class MirrorReplicator {
 
     /** Returns true if work remains. */
     boolean round() throws IOException {
-        if (!mirror.exists() || !context.lease().isCurrent()) {
+        if (!mirror.exists()) {
+            return false;
+        } else if (!context.lease().isCurrent()) {
+            if (context.link().isRunning()) { // on an empty chain no class lists this node, so it has no lease
+                mirror.requireKnownToLedger();
+            }
             return false;
         }
         if (pending.size() > 2 * SealedFiles.MAX_FILES) { // a long outage; the full comparison finds them again

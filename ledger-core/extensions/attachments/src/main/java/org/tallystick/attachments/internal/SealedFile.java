@@ -1,9 +1,12 @@
 package org.tallystick.attachments.internal;
 
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.crypto.AesGcm;
 import org.tallystick.model.Hash;
@@ -47,6 +50,14 @@ record SealedFile(Hash commitment, int slot, long validUntil, String keyMark, St
                 fields.group("keyMark"),
                 fields.group("payer"),
                 size));
+    }
+
+    /** Returns the attachments in a store's listing of names and sizes. */
+    static Set<Hash> commitmentsIn(Map<String, Long> listing) {
+        return listing.entrySet().stream()
+                .flatMap(file -> named(file.getKey(), file.getValue()).stream())
+                .map(SealedFile::commitment)
+                .collect(Collectors.toSet());
     }
 
     static String markOf(byte[] key) {

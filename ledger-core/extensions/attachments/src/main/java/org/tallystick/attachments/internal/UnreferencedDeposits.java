@@ -3,6 +3,7 @@ package org.tallystick.attachments.internal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
@@ -66,6 +67,14 @@ final class UnreferencedDeposits {
     /** A live view. */
     Set<Hash> all() {
         return Collections.unmodifiableSet(origins.keySet());
+    }
+
+    /** Returns the files of unknown origin. */
+    List<Hash> found() {
+        return origins.entrySet().stream()
+                .filter(deposit -> deposit.getValue().isEmpty())
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** Throws {@link LedgerBusyException} if the account or its node has used up its quota. */

@@ -17,6 +17,7 @@ import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.attachments.AttachmentsContract.Withdrawal;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
 import org.tallystick.spi.attachments.SaltSource;
 
 class ExpiredDepositSweeperTest {
@@ -75,6 +76,34 @@ class ExpiredDepositSweeperTest {
 
         assertThat(unnamed.all()).containsExactly(deposit);
         assertThat(link.calls).isEmpty();
+    }
+
+    @Test
+    void aRecentFileThatARollbackLeftIsReportedUntilItIsErased() throws IOException {
+        sweeper.startGracePeriod();
+        sweep(NOW, NOW);
+        assertThat(sweeper.warnings()).singleElement().asString().contains("does not name 1");
+
+        time.pass(Duration.ofHours(1));
+        sweep(NOW, NOW);
+        assertThat(sweeper.warnings()).hasSize(1);
+        assertThat(files.find(deposit)).isPresent();
+
+        sweep(MUCH_LATER, MUCH_LATER);
+        assertThat(sweeper.warnings()).isEmpty();
+        assertThat(files.find(deposit)).isEmpty();
+    }
+
+    @Test
+    void aDepositDuringTheGracePeriodIsNotReported() throws IOException {
+        unnamed.remove(deposit);
+        unnamed.add(
+                deposit,
+                new UnreferencedDeposits.Origin(new NodeId(ScriptedLink.SELF.publicKey()), new AccountId(Hash.ZERO)));
+        sweeper.startGracePeriod();
+        sweep(NOW, NOW);
+
+        assertThat(sweeper.warnings()).isEmpty();
     }
 
     @Test

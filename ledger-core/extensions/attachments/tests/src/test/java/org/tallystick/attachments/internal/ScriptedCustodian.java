@@ -42,7 +42,7 @@ final class ScriptedCustodian {
                 new TransferLimiter(runtime),
                 store,
                 new CustodianClient(new SealedChannel(link::send, node -> 0, runtime, link.chainId()), runtime),
-                new AttachmentMirror(setup, store),
+                new AttachmentMirror(setup, store, link),
                 new CustodianClock(link, runtime, store));
     }
 }
