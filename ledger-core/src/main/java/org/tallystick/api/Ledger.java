@@ -20,7 +20,7 @@ import org.tallystick.model.SignedTransaction;
  * {@link #close()} does, and futures then fail with {@link LedgerClosedException}.
  *
  * <p>Callbacks and listeners may block, also on the ledger's futures. While 1,000 are blocked, further ones wait; the ledger, its
- * services and what the blocked ones wait for do not. A warning identifies any that has not returned after five seconds.
+ * services and the futures that the blocked ones have asked for do not. A warning identifies any that has not returned after five seconds.
  */
 public interface Ledger extends LedgerClient {
     /** The id of this node on the network. */

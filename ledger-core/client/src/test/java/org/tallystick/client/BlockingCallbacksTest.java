@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
@@ -88,12 +90,27 @@ class BlockingCallbacksTest extends RemoteFixture {
     }
 
     @Test
+    void callbacksThatWaitForAWriteOfAnotherThreadAllComplete() {
+        start(false);
+        ExecutorService writer = Executors.newSingleThreadExecutor();
+        keep(writer::shutdown);
+
+        assertThat(all(
+                        1_500,
+                        i -> log.append("order " + i)
+                                .thenRun(() -> CompletableFuture.completedFuture("open")
+                                        .thenComposeAsync(state -> store.put("order/" + i, state), writer)
+                                        .join())))
+                .succeedsWithin(SOON);
+    }
+
+    @Test
     void aNodeWhoseCallbacksNeverReturnSaysSoAndServesEveryoneElse() {
         start(false);
         CompletableFuture<Void> callbacks = blockAllThreads();
 
         assertThat(account.call(grant(1))).succeedsWithin(SOON);
-        assertThat(log.append("embedded")).succeedsWithin(SOON);
+        assertThat(all(2, i -> log.append("embedded"))).succeedsWithin(SOON);
         RemoteLedger remote = connect(first.uri());
         assertThat(remote.account(Town.FAMILY).call(grant(2))).succeedsWithin(SOON);
         assertThat(executed(node)).isEqualTo(List.of(1L, 2L));

@@ -18,7 +18,8 @@ import java.util.function.BiFunction;
  * deepest pool always drains, and then all others. While no callback blocks, nothing moves and the order is that of submission.
  *
  * <p>The request of a callback that has returned has no known waiter, yet blocked callbacks may depend on it, as through a
- * semaphore. Such completions share one further pool.
+ * semaphore. The same holds for any request made while many are blocked. Such completions share one further pool, which has no
+ * deeper one.
  */
 final class CallbackBypass {
     private final BiFunction<String, CallbackBypass, Executor> newPool;

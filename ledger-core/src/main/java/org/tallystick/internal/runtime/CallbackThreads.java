@@ -45,6 +45,7 @@ final class CallbackThreads implements Executor {
     private long checkInterval; // guarded by this; in milliseconds
     private boolean isHoldingUp; // guarded by this; whether the last check found tasks queued behind a blocked one
     private volatile boolean full; // written under this
+    private volatile boolean isCongested; // written under this
     private long fullSince; // guarded by this
 
     /** @param maxThreads the thread limit; if this many tasks block, queued tasks wait until one returns */
@@ -156,11 +157,17 @@ final class CallbackThreads implements Executor {
         boolean isHeldBack = blocked != null && isCpuSaturated(now);
         full = blocked != null && (isHeldBack || found.size() >= maxThreads || !queue.replaceBlocked(blocked));
         isHoldingUp = blocked != null;
+        isCongested = full || found.size() > maxThreads / 2;
         fullSince = wasFull && !isHeldBack ? fullSince : now;
         if (full && !wasFull && !isHeldBack) {
             LOG.error("{} application callbacks are blocked; all others wait until one returns", found.size());
         }
         return blocked != null && !full;
+    }
+
+    /** Returns whether more than half of the threads are blocked, or none is left. */
+    boolean isCongested() {
+        return isCongested;
     }
 
     /** Returns a health warning if for some time no thread has been left for the queued callbacks. */

@@ -21,7 +21,15 @@ public final class Completion implements Runnable {
 
     /** Creates it on the thread that asks for the future. */
     public Completion(Executor callbacks) {
-        this(callbacks, Requester.current());
+        this(callbacks, requesterOf(callbacks));
+    }
+
+    /** Blocked callbacks may be waiting for any thread, so once many are blocked, every new request counts as theirs. */
+    private static Requester requesterOf(Executor callbacks) {
+        Requester caller = Requester.current();
+        return caller == null && callbacks instanceof CallbackThreads threads && threads.isCongested()
+                ? Requester.UNKNOWN
+                : caller;
     }
 
     private Completion(Executor callbacks, Requester requester) {

@@ -22,6 +22,9 @@ public final class Requester {
     /** The client's write path, and other work that many requests share. */
     static final Requester LEDGER = new Requester(Kind.LEDGER, 0, null);
 
+    /** Stands for a callback that has returned. */
+    static final Requester UNKNOWN = new Requester(Kind.APPLICATION, 0, null).end();
+
     /** Bounds the number of pools. Callbacks that are nested more deeply share the last one. */
     private static final int MAX_DEPTH = 16;
 
@@ -113,8 +116,13 @@ public final class Requester {
             callback.run();
         } finally {
             enter(outer);
-            own.parent = running(parent); // so that a loop of callbacks leaves no chain
-            own.hasEnded = true;
+            own.end();
         }
+    }
+
+    private Requester end() {
+        parent = running(parent); // so that a loop of callbacks leaves no chain
+        hasEnded = true;
+        return this;
     }
 }
