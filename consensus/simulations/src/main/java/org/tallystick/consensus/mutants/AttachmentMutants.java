@@ -20,8 +20,8 @@ final class AttachmentMutants {
             "an erasure counts before its key is destroyed",
             new Edit(
                     ATTACHMENT + "ErasureExecutor.java",
-                    "files.erase(held);",
-                    "progress = new Progress(progress.history(), carriedOut); files.erase(held);"));
+                    "eraseDue();",
+                    "progress = new Progress(progress.history(), carriedOut); eraseDue();"));
 
     static final Mutant DESTROYS_LIVE_KEYS = Mutant.of(
             "an erasure destroys the keys of slots that are in use again",

@@ -27,7 +27,7 @@ import org.tallystick.fixtures.Town;
 import org.tallystick.internal.runtime.SystemRuntime;
 
 /** More callbacks block than there are threads for them. */
-class BlockingCallbacksTest extends RemoteFixture {
+class BlockingCallbacksIT extends RemoteFixture {
     private static final Duration SOON = Duration.ofSeconds(60);
 
     private final CompletableFuture<Void> released = new CompletableFuture<>();
