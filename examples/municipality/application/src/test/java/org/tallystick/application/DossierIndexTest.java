@@ -101,8 +101,7 @@ class DossierIndexTest {
         try (KitFixture fixture = new KitFixture(directory.resolve("club"), this::newClub, "club")) {
             fixture.open(UnaryOperator.identity());
             fixture.nonMember(0).call(new RegisterVendor("Bakker"));
-            Path file =
-                    onlyAttachmentIn(directory.resolve("club").resolve("club").resolve("attachments"));
+            List<Path> copies = copiesOfOnlyAttachmentIn(directory.resolve("club"));
             fixture.nonMember(0).call(new RegisterVendor("Slager"));
             List<Version<Vendor>> filed = new ArrayList<>();
             club.asTask((kit, clerk) -> {
@@ -111,9 +110,11 @@ class DossierIndexTest {
             });
             Version<Vendor> lost = filed.get(0);
             fixture.stop(0);
-            byte[] corrupt = Files.readAllBytes(file);
-            corrupt[corrupt.length - 1] ^= 1;
-            Files.write(file, corrupt);
+            for (Path file : copies) {
+                byte[] corrupt = Files.readAllBytes(file);
+                corrupt[corrupt.length - 1] ^= 1;
+                Files.write(file, corrupt);
+            }
 
             fixture.database(place -> SqlProjection.embedded(directory.resolve("empty database")))
                     .start(0);
@@ -196,13 +197,14 @@ class DossierIndexTest {
         }
     }
 
-    private static Path onlyAttachmentIn(Path store) throws IOException {
-        try (Stream<Path> files = Files.list(store)) {
+    /** Returns the node's file and the mirror's. */
+    private static List<Path> copiesOfOnlyAttachmentIn(Path cluster) throws IOException {
+        try (Stream<Path> files = Files.walk(cluster)) {
             List<Path> attachments = files.filter(
                             file -> file.getFileName().toString().startsWith("data-"))
                     .toList();
-            assertThat(attachments).hasSize(1);
-            return attachments.get(0);
+            assertThat(attachments).hasSize(2);
+            return attachments;
         }
     }
 
