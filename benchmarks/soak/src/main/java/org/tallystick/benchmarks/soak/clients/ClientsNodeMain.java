@@ -41,7 +41,7 @@ final class ClientsNodeMain {
                     case START -> group.startAllWorkloads(client);
                     case ADVANCE_CLOCK -> clock.setAhead(CLOCK_JUMP);
                     case CORRECT_CLOCK -> clock.setAhead(Duration.ZERO);
-                    case BLOCK_CALLBACKS -> group.blockCallbacks("embedded-callbacks", ledger);
+                    case BLOCK_CALLBACKS -> group.blockCallbacks(SoakNetwork.EMBEDDED_CALLBACKS, ledger);
                     case FINISH -> group.finish();
                     case REPORT -> changes.recordTotals();
                     case PING -> {}

@@ -148,6 +148,13 @@ public final class ClientsSoak implements Callable<Integer> {
             AccountClient owner = ledger.account(cluster.accountKey("owner"));
             await(ledger.log(SoakNetwork.NAME).as(owner).setOpen(true));
             await(ledger.keyValueStore(SoakNetwork.NAME).as(owner).setOpen(true));
+            SoakNetwork.writers()
+                    .map(name -> ledger.account(cluster.accountKey(name)))
+                    .flatMap(writer -> Stream.of(
+                            ledger.log(SoakNetwork.NAME).as(writer).acceptOwner(owner.id()),
+                            ledger.keyValueStore(SoakNetwork.NAME).as(writer).acceptOwner(owner.id())))
+                    .toList()
+                    .forEach(SessionRecorder::await);
         }
         Stream.of(SeededBug.values()).forEach(bug -> bug.start(group));
         Stream.of(RemoteRole.values()).filter(role -> !role.isKilled()).forEach(role -> role.start(group));

@@ -22,7 +22,8 @@ final class KilledClientsMain {
                                 .filter(RemoteRole::isKilled)
                                 .forEach(role -> role.start(group));
                     case BLOCK_CALLBACKS ->
-                        group.blockCallbacks("remote-callbacks", group.connect(group.builder(network.gateways())));
+                        group.blockCallbacks(
+                                SoakNetwork.REMOTE_CALLBACKS, group.connect(group.builder(network.gateways())));
                     case FINISH -> group.finish();
                     case PING, REPORT, ADVANCE_CLOCK, CORRECT_CLOCK -> {}
                 }

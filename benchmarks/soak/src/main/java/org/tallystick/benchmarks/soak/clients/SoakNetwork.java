@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +30,9 @@ record SoakNetwork(Path directory, List<URI> gateways, URI liar) {
     /** The node that the first fault cuts off, and that the seeded bugs read from if they need a stale gateway. */
     static final int FIRST_VICTIM = 3;
 
+    static final String EMBEDDED_CALLBACKS = "embedded-callbacks";
+    static final String REMOTE_CALLBACKS = "remote-callbacks";
+
     private static final int KEYS_PER_CLIENT = 3;
 
     /** Parses the result of {@link #arguments}. */
@@ -39,6 +43,16 @@ record SoakNetwork(Path directory, List<URI> gateways, URI liar) {
 
     static String embeddedClient(int node) {
         return "embedded-" + node;
+    }
+
+    /** Returns the names of all clients that may write. */
+    static Stream<String> writers() {
+        return Stream.of(
+                        IntStream.range(0, NODES).mapToObj(SoakNetwork::embeddedClient),
+                        Stream.of(RemoteRole.values()).map(RemoteRole::client),
+                        Stream.of(SeededBug.values()).map(SeededBug::client),
+                        Stream.of(EMBEDDED_CALLBACKS, REMOTE_CALLBACKS))
+                .flatMap(names -> names);
     }
 
     /** Returns one of the keys that a client writes. */
