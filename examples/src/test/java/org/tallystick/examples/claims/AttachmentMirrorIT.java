@@ -131,8 +131,11 @@ class AttachmentMirrorIT {
         node.awaitFinding("has run before");
 
         node.restoreBlocks();
-        node.openWithMirror();
-        node.openWithMirror(lossCodeIn(node.awaitFinding("another or a newer store")));
+        // The start is refused if the empty chain ran long enough to create a store; otherwise health reports the loss.
+        Throwable refusal = catchThrowable(node::openWithMirror);
+        String loss = refusal == null ? node.awaitFinding("another or a newer store") : refusal.getMessage();
+        assertThat(loss).contains("another or a newer store");
+        node.openWithMirror(lossCodeIn(loss));
 
         assertThat(node.read(bill)).isEqualTo("Saartje");
     }

@@ -298,10 +298,18 @@ class AttachmentServiceTest {
         start();
     }
 
-    private void assertThatTheErasureWaitsForAnHour() {
+    private void assertThatTheErasureWaitsForAnHour(String... earlierWarnings) {
         time.pass(Duration.ofMinutes(59));
         assertThat(link.calls).noneMatch(Expire.class::isInstance);
-        assertThat(service.warnings()).singleElement().asString().contains("erasures of town", "SetHold");
+        List<String> warnings = service.warnings();
+        assertThat(warnings)
+                .hasSize(earlierWarnings.length + 1)
+                .last()
+                .asString()
+                .contains("erasures of town", "SetHold");
+        for (int i = 0; i < earlierWarnings.length; i++) {
+            assertThat(warnings.get(i)).contains(earlierWarnings[i]);
+        }
 
         time.pass(Duration.ofSeconds(65));
         assertThat(link.calls).contains(new Expire("town"));
@@ -331,10 +339,12 @@ class AttachmentServiceTest {
         assertThat(new Offerer().offer(1)).isCompleted();
         time.pass(SOME_HEARTBEATS);
         link.loseHistory();
+        link.clock = ScriptedLink.NOW.plus(Duration.ofDays(1));
+        link.blockTime = link.clock;
 
         restartWithAnErasureDue();
 
-        assertThatTheErasureWaitsForAnHour();
+        assertThatTheErasureWaitsForAnHour("does not name 1");
     }
 
     @Test
