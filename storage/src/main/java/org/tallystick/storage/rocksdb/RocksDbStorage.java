@@ -245,7 +245,9 @@ public final class RocksDbStorage implements Storage {
         Path databaseDirectory = directory.resolve("db");
         Interrupts.shield(() -> {
             if (marker.isPresent()) { // first, since a reinstated database has no mark
-                marker.get().requireLatestOrDeclared(databaseDirectory);
+                boolean isReplaced = !Files.notExists(databaseDirectory.resolve("CURRENT"));
+                Path latest = isReplaced ? databaseDirectory : quarantineArea().directory();
+                marker.get().requireLatestOrDeclared(latest);
             }
             quarantineArea().reinstateIfIntact(expected);
             return null;

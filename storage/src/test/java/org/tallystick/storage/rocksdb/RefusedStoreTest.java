@@ -230,9 +230,14 @@ class RefusedStoreTest {
     }
 
     /** The copy lacks the votes that the node has cast since. */
-    @Test
-    void anOlderCopyOfAStoreWithAnIntactQuarantinedDatabaseIsRefused() throws IOException {
-        quarantineAsRelease010();
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anOlderCopyOfAStoreWithAnIntactQuarantinedDatabaseIsRefused(boolean hasReplacement) throws IOException {
+        if (hasReplacement) {
+            quarantineAsRelease010();
+        } else {
+            Files.move(database, quarantined);
+        }
         Path copy = directory.resolve("copy");
         try (Stream<Path> files = Files.walk(storage.directory())) {
             for (Path file : files.toList()) {
