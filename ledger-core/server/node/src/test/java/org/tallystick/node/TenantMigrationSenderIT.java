@@ -338,6 +338,7 @@ class TenantMigrationSenderIT {
                         () -> ledger.query(new ReceiptOf(order)).join().orElseThrow(),
                         found -> found.missing().isEmpty());
         assertThat(receipt.withLoss()).hasSize(1);
+        awaitWithTimeout().until(() -> ledger.attachments().warnings().isEmpty());
     }
 
     private static String lossCodeOf(String name) {

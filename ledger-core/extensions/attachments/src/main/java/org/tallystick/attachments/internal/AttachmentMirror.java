@@ -55,9 +55,6 @@ final class AttachmentMirror {
         this.own = own;
         this.record = own.mirrorRecord();
         this.link = link;
-        if (setup.isPresent() && !record.exists() && own.files().label().lossDeclared()) {
-            record.expectAny(own.salts().next());
-        }
         if (record.lossCode().filter(own.declaredLosses()::contains).isPresent()) {
             declareLossUnlessReachable();
         }

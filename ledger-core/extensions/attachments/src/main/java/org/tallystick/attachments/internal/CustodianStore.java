@@ -80,12 +80,14 @@ record CustodianStore(
         AttachmentAccessLog log = new AttachmentAccessLog(
                 volume, existingFiles, marker, shares, AttachmentAccessLog.MAX_LINES_PER_DAY, clock);
 
-        KeyRing ring = openKeyRing(setup, existingFiles, log, owner);
+        MirrorRecord mirror = new MirrorRecord(volume, existingFiles);
+        KeyRing ring = openKeyRing(setup, existingFiles, log, mirror, owner);
         requireOwner(ring.label(), owner);
 
         Optional<StoreLossException> lostFiles = lossOfFiles(ring.label(), recorded, marker);
         if (lostFiles.isPresent()) {
             lostFiles.get().throwUnlessIn(declared);
+            expectConfiguredMirror(setup, mirror);
         } else if (!ring.label().isNone() && !ring.label().lossDeclared()) {
             Optional<StoreLossException> lostCopies =
                     lossOfLastCopies(existingFiles, ring.label(), marker, lacksALastCopy);
@@ -107,18 +109,29 @@ record CustodianStore(
         DerivedDataLocations derived = new DerivedDataLocations(volume, existingFiles, declared);
         requireStoredOrDeclaredLost(derived, ring.label(), declared);
         SealedFiles files = new SealedFiles(volume, ring, marker, shares, existingFiles);
-        return new CustodianStore(
-                volume, files, log, derived, new MirrorRecord(volume, existingFiles), owner, declared, setup.salts());
+        return new CustodianStore(volume, files, log, derived, mirror, owner, declared, setup.salts());
+    }
+
+    /** The record may have been lost with the store. Without it, an unmounted mirror would be taken for a new one. */
+    private static void expectConfiguredMirror(CustodianSetup setup, MirrorRecord mirror) throws IOException {
+        if (setup.mirror().isPresent() && !mirror.exists()) {
+            mirror.expectAny(setup.salts().next());
+        }
     }
 
     /** If the keys are lost and the operator has declared the loss, restarts the log and replaces the key ring. */
     private static KeyRing openKeyRing(
-            CustodianSetup setup, Map<String, Long> existingFiles, AttachmentAccessLog log, Hash owner)
+            CustodianSetup setup,
+            Map<String, Long> existingFiles,
+            AttachmentAccessLog log,
+            MirrorRecord mirror,
+            Hash owner)
             throws IOException {
         try {
             return new KeyRing(setup.store(), setup.vault(), existingFiles);
         } catch (StoreLossException loss) {
             loss.throwUnlessIn(setup.options().declaredLosses());
+            expectConfiguredMirror(setup, mirror);
             log.restart();
             return KeyRing.replacingLost(
                     setup.store(), setup.vault(), existingFiles, StoreLabel.afterLoss(owner, setup.salts()));
