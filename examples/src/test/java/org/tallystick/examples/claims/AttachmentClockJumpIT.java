@@ -44,9 +44,9 @@ class AttachmentClockJumpIT {
 
     private void jumpForOneWrite(Duration error) {
         Instant before = node.ledger.head().timestamp();
-        node.clockError = error;
+        node.clock.setAhead(error);
         node.ledger.log("orders").append("one write").join();
-        node.clockError = Duration.ZERO;
+        node.clock.setAhead(Duration.ZERO);
         assertThat(node.ledger.head().timestamp()).isAfter(before.plus(error).minusSeconds(60));
     }
 
@@ -69,7 +69,7 @@ class AttachmentClockJumpIT {
         assertThat(Stream.of(day.minusDays(1), day).map(node.ledger.attachments()::readings))
                 .anyMatch(readings -> !readings.isEmpty());
 
-        node.clockError = Duration.ofDays(31);
+        node.clock.setAhead(Duration.ofDays(31));
         eventually().until(() -> filesOf(bill, node.home).isEmpty());
     }
 
@@ -81,7 +81,7 @@ class AttachmentClockJumpIT {
         Hash bill = node.deposit("Saartje");
         jumpForOneWrite(TEN_YEARS);
 
-        node.clockError = Duration.ofDays(2);
+        node.clock.setAhead(Duration.ofDays(2));
 
         node.awaitFinding("holds back erasures of town");
         eventually().during(Duration.ofSeconds(8)).until(() -> node.read(bill).equals("Saartje"));

@@ -6,11 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +30,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
 import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.fixtures.AdjustableClock;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
@@ -48,10 +45,8 @@ final class SoleCustodianFixture implements AutoCloseable {
 
     final Path home;
     final Path mirror;
+    final AdjustableClock clock = new AdjustableClock();
     Tallystick ledger;
-
-    /** How far the node's clock is ahead. */
-    volatile Duration clockError = Duration.ZERO;
 
     private final Path backups;
 
@@ -71,7 +66,7 @@ final class SoleCustodianFixture implements AutoCloseable {
         ledger = options.apply(Tallystick.builder(home)
                         .name("town")
                         .contracts(new SchoolCosts())
-                        .customize(node -> node.clock(new WrongClock())))
+                        .customize(node -> node.clock(clock)))
                 .open();
     }
 
@@ -204,23 +199,6 @@ final class SoleCustodianFixture implements AutoCloseable {
         if (ledger != null) {
             ledger.close();
             ledger = null;
-        }
-    }
-
-    private final class WrongClock extends Clock {
-        @Override
-        public Instant instant() {
-            return Clock.systemUTC().instant().plus(clockError);
-        }
-
-        @Override
-        public ZoneId getZone() {
-            return ZoneOffset.UTC;
-        }
-
-        @Override
-        public Clock withZone(ZoneId zone) {
-            return this;
         }
     }
 }

@@ -6,11 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -39,6 +35,7 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
+import org.tallystick.fixtures.AdjustableClock;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
@@ -58,31 +55,12 @@ import org.tallystick.support.AtomicFiles;
 @Timeout(300)
 class PollCommandsIT {
     private final Map<String, Signer> governors = new HashMap<>();
-    private final ClockAhead clock = new ClockAhead();
+    private final AdjustableClock clock = new AdjustableClock();
 
     @TempDir
     private Path directory;
 
     private RunningNode node;
-
-    private static final class ClockAhead extends Clock {
-        volatile Duration ahead = Duration.ZERO;
-
-        @Override
-        public Instant instant() {
-            return Instant.now().plus(ahead);
-        }
-
-        @Override
-        public ZoneId getZone() {
-            return ZoneOffset.UTC;
-        }
-
-        @Override
-        public Clock withZone(ZoneId zone) {
-            throw new UnsupportedOperationException();
-        }
-    }
 
     @Test
     void aPollIsProposedVotedInAndExportedWithoutAnApplication() throws Exception {
@@ -181,7 +159,7 @@ class PollCommandsIT {
     }
 
     private void onlyAProofShowsThatThePollIsVoid(String poll, Path genesis) {
-        clock.ahead = Duration.ofDays(2);
+        clock.setAhead(Duration.ofDays(2));
         awaitPhase(poll, Phase.VOID);
         atNode("poll export " + poll + " void", Exit.OK);
         String withProof = " --genesis " + directory.relativize(genesis) + " --proof void/" + poll + ".proof";

@@ -4,11 +4,8 @@ import static org.awaitility.Awaitility.await;
 
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +28,7 @@ import org.tallystick.ballot.contract.TrusteeRecords.Consent;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.fixtures.AdjustableClock;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.bootstrap.HttpGateway;
@@ -54,27 +52,11 @@ final class PollingNode implements AutoCloseable {
 
     final Ledger ledger;
 
-    private volatile Duration shift = Duration.ZERO;
+    private final AdjustableClock clock = new AdjustableClock();
+    private Duration shift = Duration.ZERO;
 
     /** A poll with its secret codes. */
     record Held(String id, List<String> codes, Registrar registrar, Terms terms) {}
-
-    private final class ShiftedClock extends Clock {
-        @Override
-        public Instant instant() {
-            return Instant.now().plus(shift);
-        }
-
-        @Override
-        public ZoneId getZone() {
-            return ZoneOffset.UTC;
-        }
-
-        @Override
-        public Clock withZone(ZoneId zone) {
-            throw new UnsupportedOperationException();
-        }
-    }
 
     PollingNode(Path directory) {
         List<Governor> governors = GOVERNORS.entrySet().stream()
@@ -86,7 +68,7 @@ final class PollingNode implements AutoCloseable {
                 .toList();
         LedgerBuilder builder = Town.node(
                         directory, genesis -> genesis.governance(new Governance(governors, 2, 2)), new Poll())
-                .clock(new ShiftedClock());
+                .clock(clock);
         GOVERNORS.forEach((name, key) -> builder.service(
                 new Trustee(node -> node.account(key), directory.resolve(name), Duration.ofMillis(20))));
         PrivateKey key = Town.key(4);
@@ -146,6 +128,7 @@ final class PollingNode implements AutoCloseable {
     /** Moves the clock past the end of all polls, and waits for the result of one. */
     void count(Held poll) {
         shift = shift.plusDays(1);
+        clock.setAhead(shift);
         awaitPhase(poll, Phase.COUNTED);
     }
 
