@@ -102,7 +102,10 @@ class VaultTokensIT {
         """)
     void healthNamesTheEndOfATokenDaysBefore(String path, String members, long hours) throws Exception {
         String token = newToken("ending", path, members);
-        Instant end = Instant.now().plus(Duration.ofHours(hours));
+        Instant created = Instant.now();
+        Instant end = created.plus(Duration.ofHours(hours));
+        // In a token's first second, Vault does not reveal a role's limit; the node would find it an hour later.
+        await().until(() -> Instant.now().getEpochSecond() > created.getEpochSecond());
 
         String health = healthWith("ending");
 
