@@ -39,7 +39,7 @@ enum RouteClass {
             "GET /v1/(blocks|transactions|proofs/transactions|proofs/receipts|encoded/transactions)/[^/]+"),
     /** Data of any contract. */
     LEDGER(
-            "GET /(metrics|v1/me|v1/accounts/[^/]+|v1/proposals/[^/]+/preview|v1/proofs/erasures/[^/]+)",
+            "GET /(metrics|v1/me|v1/accounts/[^/]+(/seen)?|v1/proposals/[^/]+/preview|v1/proofs/erasures/[^/]+)",
             "GET /v1/attachments/.+",
             "POST /v1/encoded/receipts/[^/]+/[^/]+");
 
