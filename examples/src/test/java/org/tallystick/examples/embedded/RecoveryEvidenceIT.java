@@ -1,6 +1,7 @@
 package org.tallystick.examples.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.DivergenceEvidence;
 import org.tallystick.api.Health;
+import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Projection;
@@ -288,8 +290,9 @@ class RecoveryEvidenceIT {
             assertThat(evidence.receipts()).extracting(Receipt::transactionId).contains(offender.transactionId());
             assertThat(node.chain().block(earlier.height()).join().orElseThrow().receipts())
                     .contains(earlier);
-            assertThat(node.keyValueStore("values").history("key").join().changes())
-                    .hasSize(3);
+            HistoryQuery<?> history = node.keyValueStore("values").historyQuery("key");
+            assertThatThrownBy(node.history(history)::join).hasMessageContaining("block " + offender.height());
+            assertThat(node.history(history.allowPartial()).join().changes()).hasSize(3);
 
             node.operations().acknowledgeDivergence(offender.height()).join();
             node = cluster.restart(3);
