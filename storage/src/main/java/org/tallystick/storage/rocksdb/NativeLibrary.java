@@ -7,8 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.rocksdb.ColumnFamilyMetaData;
+import org.rocksdb.LevelMetaData;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
+import org.rocksdb.SstFileMetaData;
 import org.rocksdb.util.Environment;
 import org.tallystick.internal.lifecycle.HostLibrary;
 import org.tallystick.spi.storage.StorageException;
@@ -27,6 +30,8 @@ final class NativeLibrary {
         loadOnce();
         RocksDB.Version loaded = RocksDB.rocksdbVersion();
         HostLibrary.ROCKSDB.require(loaded.getMajor() + "." + loaded.getMinor() + "." + loaded.getPatch());
+        // Reading a column's metadata crashes the JVM if the native code cannot load these classes, as on a full heap.
+        var unused = List.of(ColumnFamilyMetaData.class, LevelMetaData.class, SstFileMetaData.class);
     }
 
     private static void loadOnce() {
