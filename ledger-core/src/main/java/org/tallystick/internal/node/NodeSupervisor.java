@@ -564,7 +564,11 @@ public final class NodeSupervisor {
     }
 
     Health health() {
-        return healthFrom(diagnose());
+        try {
+            return healthFrom(diagnose());
+        } catch (LinkageError e) {
+            return outOfMemory.onUnusableClass(e);
+        }
     }
 
     /** Returns a diagnosis with the remedies as the services word them. */

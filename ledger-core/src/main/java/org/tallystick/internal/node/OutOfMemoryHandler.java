@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.tallystick.api.Health;
 import org.tallystick.api.Health.Cause;
 import org.tallystick.api.Health.State;
+import org.tallystick.internal.diagnosis.NodeCondition;
 import org.tallystick.internal.health.Findings;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.runtime.HeapMonitor;
@@ -12,7 +13,7 @@ import org.tallystick.internal.runtime.HeapMonitor;
 /**
  * Stops a node whose heap is full, since any of its threads may have lost work. Its supervisor reopens it once the heap has room.
  * The ledger fails permanently if that has not happened after {@link #MAX_OUTAGE}, or if one of the supervisor's own tasks has run
- * out of memory: those are not replaced with the node.
+ * out of memory: those are not replaced with the node. Nor is a class whose initialisation has run out of memory.
  *
  * <p>All decisions need no memory. Each step that does is repeated with every sample until it succeeds. Thread-safe, if the samples
  * come from one thread.
@@ -28,6 +29,7 @@ final class OutOfMemoryHandler implements HeapMonitor.Listener {
 
     private final NodeSupervisor supervisor;
     private volatile boolean isHeapFull;
+    private volatile boolean wasHeapFull;
     private volatile boolean hasLostTask;
     private volatile boolean hasFailed;
     private volatile NodeLifecycle stopped; // of the node that awaits its replacement; null if there is none
@@ -36,14 +38,36 @@ final class OutOfMemoryHandler implements HeapMonitor.Listener {
 
     OutOfMemoryHandler(NodeSupervisor supervisor) {
         this.supervisor = supervisor;
+        // A node reports its failure to its peers, and could then no longer initialise these classes.
+        var unused = STOPPED.flatMap(Health::reason).flatMap(NodeCondition::of);
     }
 
     @Override
     public void onSample(boolean isFull, long nowNanos) {
         isHeapFull = isFull;
+        if (isFull) {
+            wasHeapFull = true;
+        }
+        try {
+            handle(isFull, nowNanos);
+        } catch (LinkageError e) {
+            onUnusableClass(e);
+        }
+    }
+
+    /** Fails the ledger and returns its health, if a full heap may have caused the error. Otherwise throws the error. */
+    Health onUnusableClass(LinkageError error) {
+        if (!wasHeapFull) {
+            throw error;
+        }
+        hasFailed = true;
+        return FAILED.orElseThrow();
+    }
+
+    private void handle(boolean isFull, long nowNanos) {
         NodeParts node = supervisor.node();
         NodeLifecycle lifecycle = node.lifecycle();
-        if (isFull) {
+        if (isFull || hasFailed) {
             lifecycle.failOutOfMemory();
         }
         // A node that awaits a restart for another cause has that cause again once the heap has room.
@@ -85,7 +109,16 @@ final class OutOfMemoryHandler implements HeapMonitor.Listener {
     Optional<Health> health(NodeParts node) {
         if (hasFailed) {
             return FAILED;
+        } else if (node.lifecycle().equals(stopped)) {
+            return STOPPED;
         }
-        return node.lifecycle().equals(stopped) ? STOPPED : Optional.empty();
+        return wasHeapFull && lacksClass(node.lifecycle()) ? FAILED : Optional.empty();
+    }
+
+    private static boolean lacksClass(NodeLifecycle node) {
+        return node.failure()
+                .flatMap(failure -> failure.detail(Findings.ERROR))
+                .filter(error -> error.contains(NoClassDefFoundError.class.getName()))
+                .isPresent();
     }
 }

@@ -1,12 +1,16 @@
 package org.tallystick.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -19,7 +23,9 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.runtime.HeapMonitor;
 import org.tallystick.internal.runtime.RuntimeFactory;
 import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.model.Hash;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.TokenCalls;
@@ -33,9 +39,26 @@ class OutOfMemoryHandlerTest {
     private final List<HeapMonitor.Listener> listeners = new CopyOnWriteArrayList<>();
     private final List<NodeRuntime> runtimes = new CopyOnWriteArrayList<>(); // the supervisor's, then one for each node
     private final InMemoryStorage disk = new InMemoryStorage();
+    private final AtomicBoolean lacksClass = new AtomicBoolean();
     private final Ledger ledger =
-            new SoloLedger().storage(disk).runtime(new Runtimes()).openWithAutoRecovery();
+            new SoloLedger().storage(this::openStore).runtime(new Runtimes()).openWithAutoRecovery();
     private int issued;
+
+    /** Health asks the store for its warnings. */
+    private LedgerStore openStore(Hash chainId, int schemaVersion) {
+        LedgerStore store = disk.open(chainId, schemaVersion);
+        return (LedgerStore) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {LedgerStore.class}, (proxy, method, arguments) -> {
+                    if (lacksClass.get() && method.getName().equals("warnings")) {
+                        throw new NoClassDefFoundError("Could not initialize class");
+                    }
+                    try {
+                        return method.invoke(store, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                });
+    }
 
     private final class Runtimes implements RuntimeFactory {
         @Override
@@ -130,6 +153,42 @@ class OutOfMemoryHandlerTest {
         assertThat(ledger.health().has(Cause.OUT_OF_MEMORY)).isFalse();
         disk.faults(StorageFaults.NONE);
         await().until(() -> ledger.health().isRunning());
+    }
+
+    @Test
+    void theLedgerFailsIfAFullHeapHasLeftAClassUnusable() {
+        sample(true, Duration.ZERO);
+        sample(false, Duration.ofSeconds(1));
+        await().until(() -> ledger.health().isRunning());
+        lacksClass.set(true);
+
+        assertOutOfMemory(State.FAILED);
+
+        sample(false, Duration.ofSeconds(2));
+        assertThat(issue().join()).isInstanceOf(SubmitResult.Rejected.class);
+    }
+
+    @Test
+    void aNodeThatFailsForSuchAClassBlamesTheHeap() {
+        sample(true, Duration.ZERO);
+        sample(false, Duration.ofSeconds(1));
+        await().until(() -> ledger.health().isRunning());
+
+        runtimes.get(2).parallel().execute(() -> {
+            throw new NoClassDefFoundError("Could not initialize class");
+        });
+
+        await().until(() -> ledger.health().needsRestart());
+        assertOutOfMemory(State.FAILED);
+    }
+
+    @Test
+    void aMissingClassIsNotBlamedOnAHeapThatWasNeverFull() {
+        lacksClass.set(true);
+
+        assertThatThrownBy(ledger::health).isInstanceOf(NoClassDefFoundError.class);
+
+        lacksClass.set(false);
     }
 
     @Test
