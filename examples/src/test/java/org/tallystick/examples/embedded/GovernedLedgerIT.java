@@ -294,7 +294,10 @@ class GovernedLedgerIT {
         call(alice, new Visits.Visit(1));
 
         Ledger late = cluster.start(3, builder -> builder.contract(new Visits()));
-        await().atMost(TIMEOUT).until(() -> late.health().isBlockedBy(Health.Cause.AWAITING_CONSENT));
+        // The node first asks its peers for the active version, and must not report that it waits until then.
+        await().atMost(TIMEOUT)
+                .pollInterval(Duration.ofMillis(1))
+                .until(() -> late.health().isBlockedBy(Health.Cause.AWAITING_CONSENT));
         assertThat(late.governance().code(second.hash()).get()).contains(second);
         Hash proposal = late.query(new RegistryContract.ProposalOfCode(second.hash()))
                 .get()

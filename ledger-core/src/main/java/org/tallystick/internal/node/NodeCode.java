@@ -169,7 +169,13 @@ final class NodeCode {
             LOG.info("the node is no longer waiting for contract code; catching up");
         } finally {
             resumingFrom = Optional.empty();
+            snapshotFallback.onReplaced();
         }
+    }
+
+    /** Returns whether a stopped node will still ask its peers for a snapshot, which may spare it the consent. */
+    boolean maySkipConsent(NodeParts stopped) {
+        return snapshotFallback.isPending(stopped);
     }
 
     /** Returns whether a node has stopped for a missing version, and a restarted node could make progress. */

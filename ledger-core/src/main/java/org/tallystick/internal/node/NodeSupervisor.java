@@ -618,9 +618,12 @@ public final class NodeSupervisor {
         if (ofMemory.isPresent()) {
             return ofMemory.get();
         }
-        Optional<Finding> awaited = code.awaitedBy(node);
+        NodeParts current = node;
+        Optional<Finding> awaited = code.awaitedBy(current);
         if (awaited.isPresent()) {
-            return Health.of(State.STALLED, awaited.get());
+            boolean isReplaced =
+                    code.maySkipConsent(current) || !current.lifecycle().equals(node.lifecycle());
+            return isReplaced ? Health.of(State.STARTING) : Health.of(State.STALLED, awaited.get());
         }
         if (isRestartPending()) {
             return Health.of(
@@ -687,10 +690,18 @@ public final class NodeSupervisor {
         return node;
     }
 
-    /** Runs a request on the current node. The future fails if that node stops first. */
+    /** Runs a request on the current node. The future fails if that node stops first, unless it resumes after missing code. */
     <T> CompletableFuture<T> read(Function<NodeParts, CompletableFuture<T>> request) {
         NodeParts running = node();
-        return running.reads().submit(() -> request.apply(running));
+        CompletableFuture<T> result = running.reads().submit(() -> request.apply(running));
+        if (running.lifecycle().isAlive()) {
+            return result;
+        }
+        return result.exceptionallyCompose(failure -> NodeResumingException.isCauseOf(failure)
+                ? delayDispatcher
+                        .submit(() -> CompletableFuture.supplyAsync(this::node, supervisorThread))
+                        .thenCompose(resumed -> resumed.reads().submit(() -> request.apply(resumed)))
+                : result);
     }
 
     /** Like {@link #read}, for a read of the latest state; see {@link ServedHead}. */

@@ -17,6 +17,8 @@ final class SnapshotFallback {
 
     private long triedAtHeight = -1;
     private boolean nextNodeTries;
+    private boolean isReplacing;
+    private boolean isDeclined; // for the current node
 
     SnapshotFallback(SyncLimits limits) {
         this.allowsSnapshot =
@@ -36,24 +38,40 @@ final class SnapshotFallback {
         boolean tries = nextNodeTries || (allowsSnapshot && lacksVersion && isJoining);
         isFirstNode = false;
         nextNodeTries = false;
+        isDeclined = false;
         triedAtHeight = tries ? height : triedAtHeight;
         return tries;
     }
 
     /** Returns whether a node that stopped for a missing version should be replaced by one that downloads a snapshot. */
     synchronized boolean shouldTryAfterStop(NodeParts stopped) {
+        isDeclined = !isDue(stopped);
+        if (isDeclined) {
+            return false;
+        }
+        openedAt = executesAll ? openedAt : Long.MIN_VALUE;
+        nextNodeTries = true;
+        isReplacing = true;
+        return true;
+    }
+
+    /** Returns whether such a replacement is due or under way. */
+    synchronized boolean isPending(NodeParts stopped) {
+        return isReplacing || (!isDeclined && isDue(stopped));
+    }
+
+    synchronized void onReplaced() {
+        isReplacing = false;
+    }
+
+    private boolean isDue(NodeParts stopped) {
         BlockState head = stopped.chain().head();
         boolean lacksCode = stopped.lifecycle()
                 .failure()
                 .flatMap(failure -> failure.detail("code"))
                 .isPresent();
-        if (head.header().timestamp() >= openedAt
-                || stopped.health().synchronizer().target() <= head.height()
-                || (executesAll && (!lacksCode || head.height() == triedAtHeight))) {
-            return false;
-        }
-        openedAt = executesAll ? openedAt : Long.MIN_VALUE;
-        nextNodeTries = true;
-        return true;
+        return head.header().timestamp() < openedAt
+                && stopped.health().synchronizer().target() > head.height()
+                && (!executesAll || (lacksCode && head.height() != triedAtHeight));
     }
 }

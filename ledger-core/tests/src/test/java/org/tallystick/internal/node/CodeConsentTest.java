@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -191,6 +192,21 @@ class CodeConsentTest {
 
         Hash hash = second.hash();
         ledger.governance().acceptCode(hash).get();
+        assertThat(sell()).isEqualTo(5);
+    }
+
+    @Test
+    void queriesAreServedWhileAStoppedNodeResumes() {
+        Ledger ledger = fees.open();
+        sell();
+        ledger.account(VALIDATOR).callForOutcome(new RegistryContract.Announce(fees.outvote(second), true));
+        until(() -> ledger.health().isBlockedBy(Health.Cause.AWAITING_CONSENT));
+
+        CompletableFuture<Void> resumed = ledger.governance().acceptCode(second.hash());
+
+        do {
+            assertThat(ledger.query(new Fee.Total()).join()).isEqualTo(1);
+        } while (!resumed.isDone());
         assertThat(sell()).isEqualTo(5);
     }
 
