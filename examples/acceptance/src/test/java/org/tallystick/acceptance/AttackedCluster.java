@@ -89,7 +89,7 @@ final class AttackedCluster implements AutoCloseable {
             }
             nodes.awaitRunning(0, 1, 2);
             attacker = ledger().account(nodes.accountKey("attacker"));
-            nodes.decide(new AccessContract.Grant(
+            nodes.decide(new AccessContract.GrantToGuest(
                     new AccessContract.Holder(Poll.ORGANISER, GovernanceContract.ACCOUNT, nodes.name(0)),
                     AccessContract.Terms.UNLIMITED));
         } catch (IOException | RuntimeException e) {

@@ -130,13 +130,15 @@ class DeveloperJourneyIT {
         assertThat(rejected.output()).containsPattern("Assets.java:\\[29,\\d+] System.nanoTime: use context.timestamp");
 
         edit("src/main/java/example/Assets.java", "System.nanoTime() * 0", "0");
-        edit("pom.xml", "  </dependencies>", """
+        edit("pom.xml", "  </dependencies>\n\n  <build>", """
                     <dependency>
                       <groupId>org.tallystick</groupId>
                       <artifactId>tallystick-client</artifactId>
                       <version>${tallystick.version}</version>
                     </dependency>
-                  </dependencies>""");
+                  </dependencies>
+
+                  <build>""");
         for (String name : List.of("Node.java", "Client.java")) {
             try (InputStream source = getClass().getResourceAsStream("journey/" + name + ".txt")) {
                 Files.copy(source, project.resolve("src/main/java/example/" + name));
