@@ -97,7 +97,7 @@ class CoreArchitectureTest extends ArchitectureContract {
         "health,    ''",
         "state,     ''",
         "trie,      state",
-        "execution, state trie",
+        "execution, builtin state trie",
         "lifecycle, execution",
         "chain,     state trie execution",
         "peers,     state chain execution",
@@ -112,7 +112,7 @@ class CoreArchitectureTest extends ArchitectureContract {
         "engine,    state execution lifecycle chain peers mempool sync block",
         "repair,    execution lifecycle chain sync",
         "query,     state execution lifecycle chain mempool code fees",
-        "remote,    execution query",
+        "remote,    builtin query",
         "tenant,    execution chain peers mempool sync engine code",
     })
     void partOfTheNodeDependsOnlyOnThoseBelowIt(String name, String below) {

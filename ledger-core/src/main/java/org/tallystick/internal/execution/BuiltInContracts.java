@@ -27,6 +27,7 @@ import org.tallystick.contract.staking.StakingContract;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.LogContract;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.internal.builtin.BuiltInType;
 import org.tallystick.internal.execution.SystemContract.Privilege;
 import org.tallystick.internal.schema.BuiltInVersions;
 import org.tallystick.internal.state.HashedKey;
@@ -38,119 +39,100 @@ import org.tallystick.model.Transaction;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.consensus.EvidenceVerifier;
 
-/**
- * The fixed list of built-in contracts, each with its {@link SystemContract} descriptor. The list is part of the protocol, so
- * nothing on the class path can extend it. The instances are stateless, and all nodes in a JVM share them.
- */
+/** The built-in contracts as a node executes them: a {@link SystemContract} descriptor for each {@link BuiltInType}. */
 public final class BuiltInContracts {
-    private static final SystemContract<AccessContract> ACCESS = SystemContract.named(
-                    "access", AccessContract.class, AccessContract::new)
+    private static final SystemContract<AccessContract> ACCESS = SystemContract.of(BuiltInType.ACCESS)
             .genesisState(InitialStates::access)
             .rules(new AccessCallRules())
             .build();
 
-    private static final SystemContract<AccountsContract> ACCOUNTS = SystemContract.named(
-                    "accounts", AccountsContract.class, AccountsContract::new)
+    private static final SystemContract<AccountsContract> ACCOUNTS = SystemContract.of(BuiltInType.ACCOUNTS)
             .privilege(Privilege.CHANGE_ACCOUNTS)
             .rules(new AccountCallRules())
             .build();
 
-    private static final SystemContract<ApprovalsContract> APPROVALS = SystemContract.named(
-                    "approvals", ApprovalsContract.class, ApprovalsContract::new)
+    private static final SystemContract<ApprovalsContract> APPROVALS = SystemContract.of(BuiltInType.APPROVALS)
             .privilege(Privilege.EXECUTE_ORDERS)
             .build();
 
-    private static final SystemContract<AttachmentsContract> ATTACHMENTS = SystemContract.named(
-                    "attachments", AttachmentsContract.class, AttachmentsContract::new)
+    private static final SystemContract<AttachmentsContract> ATTACHMENTS = SystemContract.of(BuiltInType.ATTACHMENTS)
             .rules(new AttachmentCallRules())
             .build();
 
-    private static final SystemContract<BatchContract> BATCH = SystemContract.named(
-                    "batch", BatchContract.class, BatchContract::new)
+    private static final SystemContract<BatchContract> BATCH = SystemContract.of(BuiltInType.BATCH)
             .privilege(Privilege.CALL_FOR_SENDER)
             .build();
 
-    private static final SystemContract<BridgeContract> BRIDGE = SystemContract.named(
-                    "bridge", BridgeContract.class, BridgeContract::new)
+    private static final SystemContract<BridgeContract> BRIDGE = SystemContract.of(BuiltInType.BRIDGE)
             .forEngine((genesis, engine) -> Optional.of(new BridgeContract(engine::finalityVerifier)))
             .build();
 
-    private static final SystemContract<FeesContract> FEES = SystemContract.named(
-                    "fees", FeesContract.class, FeesContract::new)
+    private static final SystemContract<FeesContract> FEES = SystemContract.of(BuiltInType.FEES)
             .genesisState(InitialStates::fees)
             .build();
 
-    private static final SystemContract<GovernanceContract> GOVERNANCE = SystemContract.named(
-                    "governance", GovernanceContract.class, GovernanceContract::new)
+    private static final SystemContract<GovernanceContract> GOVERNANCE = SystemContract.of(BuiltInType.GOVERNANCE)
             .forEngine((genesis, engine) -> Optional.of(governanceFor(engine)))
             .genesisState(InitialStates::governance)
             .privilege(Privilege.EXECUTE_DECISIONS)
             .rules(new GovernanceCallRules())
             .build();
 
-    private static final SystemContract<KeyValueContract> KEY_VALUE = SystemContract.named(
-                    "kv", KeyValueContract.class, KeyValueContract::new)
-            .laterVersions(KeyValueContract::new)
-            .callable()
-            .build();
+    private static final SystemContract<KeyValueContract> KEY_VALUE =
+            SystemContract.of(BuiltInType.KEY_VALUE).callable().build();
 
-    private static final SystemContract<LogContract> LOG = SystemContract.named(
-                    "log", LogContract.class, LogContract::new)
-            .laterVersions(LogContract::new)
-            .callable()
-            .build();
+    private static final SystemContract<LogContract> LOG =
+            SystemContract.of(BuiltInType.LOG).callable().build();
 
-    private static final SystemContract<MembersContract> MEMBERS = SystemContract.named(
-                    "members", MembersContract.class, MembersContract::new)
+    private static final SystemContract<MembersContract> MEMBERS = SystemContract.of(BuiltInType.MEMBERS)
             .genesisState(InitialStates::members)
             .rules(new MemberCallRules())
             .build();
 
-    private static final SystemContract<RegistryContract> REGISTRY = SystemContract.named(
-                    "registry", RegistryContract.class, RegistryContract::new)
+    private static final SystemContract<RegistryContract> REGISTRY = SystemContract.of(BuiltInType.REGISTRY)
             .genesisState(InitialStates::registry)
             .rules(new RegistryCallRules())
             .build();
 
-    private static final SystemContract<StakingContract> STAKING = SystemContract.named(
-                    "staking", StakingContract.class, StakingContract::new)
+    private static final SystemContract<StakingContract> STAKING = SystemContract.of(BuiltInType.STAKING)
             .forEngine((genesis, engine) -> genesis.staking().map(terms -> stakingFor(engine)))
             .genesisState(InitialStates::staking)
             .privilege(Privilege.WRITE_OTHER_CONTRACTS)
             .rules(new StakingCallRules())
             .build();
 
-    private static final SystemContract<TokenContract> TOKEN = SystemContract.named(
-                    "token", TokenContract.class, TokenContract::new)
-            .laterVersions(TokenContract::new)
+    private static final SystemContract<TokenContract> TOKEN = SystemContract.of(BuiltInType.TOKEN)
             .genesisState(InitialStates::token)
             .callable()
             .build();
 
-    /** The contracts that a ledger can list. Every ledger also has {@code batch}. */
-    private static final List<SystemContract<?>> LISTABLE = List.of(
-            ACCESS,
-            ACCOUNTS,
-            ATTACHMENTS,
-            BRIDGE,
-            FEES,
-            MEMBERS,
-            REGISTRY,
-            STAKING,
-            TOKEN,
-            APPROVALS,
-            GOVERNANCE,
-            LOG,
-            KEY_VALUE);
-
-    private static final List<SystemContract<?>> ALL =
-            Stream.concat(LISTABLE.stream(), Stream.of(BATCH)).toList();
-
-    private static final Map<String, SystemContract<?>> BY_NAME = ALL.stream()
+    private static final Map<String, SystemContract<?>> BY_NAME = Stream.of(
+                    ACCESS,
+                    ACCOUNTS,
+                    APPROVALS,
+                    ATTACHMENTS,
+                    BATCH,
+                    BRIDGE,
+                    FEES,
+                    GOVERNANCE,
+                    KEY_VALUE,
+                    LOG,
+                    MEMBERS,
+                    REGISTRY,
+                    STAKING,
+                    TOKEN)
             .collect(Collectors.toUnmodifiableMap(contract -> contract.id().name(), contract -> contract));
 
-    private static final Map<Class<?>, SystemContract<?>> BY_TYPE =
-            ALL.stream().collect(Collectors.toUnmodifiableMap(SystemContract::type, contract -> contract));
+    private static final List<SystemContract<?>> ALL = BuiltInType.all().stream()
+            .<SystemContract<?>>map(type -> BY_NAME.get(type.id().name()))
+            .toList();
+
+    /** The contracts that a ledger can list. Every ledger also has {@code batch}. */
+    private static final List<SystemContract<?>> LISTABLE =
+            ALL.stream().filter(contract -> contract != BATCH).toList();
+
+    private static final Map<Class<?>, SystemContract<?>> BY_TYPE = ALL.stream()
+            .collect(Collectors.toUnmodifiableMap(contract -> contract.builtIn().type(), contract -> contract));
 
     private static final Map<RecordContract, Bytes> SCHEMAS =
             new ConcurrentHashMap<>(); // only for contracts that a ledger has listed
@@ -230,7 +212,7 @@ public final class BuiltInContracts {
 
     /** Returns whether a contract is an instance of a built-in contract that a ledger can list. */
     public static boolean has(Contract<?> contract) {
-        return LISTABLE.stream().anyMatch(listable -> listable.type() == contract.getClass());
+        return LISTABLE.stream().anyMatch(listable -> listable.builtIn().type() == contract.getClass());
     }
 
     /** Returns whether a contract is part of the library, although it may call application contracts. */
@@ -267,7 +249,7 @@ public final class BuiltInContracts {
     public static Optional<RecordContract> named(String name, int version) {
         return Optional.ofNullable(BY_NAME.get(name))
                 .filter(LISTABLE::contains)
-                .flatMap(known -> known.version(version));
+                .flatMap(known -> known.builtIn().version(version));
     }
 
     /** Returns the version of a built-in contract that a protocol has. Returns any other contract unchanged. */

@@ -13,8 +13,7 @@ import org.tallystick.api.CallBatch;
 import org.tallystick.api.ContractCodecs;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.RecordContract;
-import org.tallystick.contract.batch.BatchContract;
-import org.tallystick.internal.execution.BuiltInContracts;
+import org.tallystick.internal.builtin.BuiltInType;
 import org.tallystick.internal.query.CheckedSchemas;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
@@ -73,9 +72,10 @@ public final class DiscoveredCodecs implements ContractCodecs {
     }
 
     private static Optional<RecordContract> builtIn(String name) {
-        return name.equals(BatchContract.ID.name())
-                ? Optional.of(BuiltInContracts.batch())
-                : BuiltInContracts.named(name);
+        return BuiltInType.all().stream()
+                .filter(type -> type.id().name().equals(name))
+                .findFirst()
+                .map(BuiltInType::latest);
     }
 
     private synchronized ContractCodec discover(Class<?> type) {
@@ -98,8 +98,8 @@ public final class DiscoveredCodecs implements ContractCodecs {
         if (!type.getPackageName().startsWith("org.tallystick.")) {
             return Optional.empty();
         }
-        return BuiltInContracts.names().stream()
-                .flatMap(name -> builtIn(name).stream())
+        return BuiltInType.all().stream()
+                .<RecordContract>map(BuiltInType::latest)
                 .filter(contract -> contract.codec().types().contains(type))
                 .findFirst();
     }
