@@ -3,6 +3,7 @@ package org.tallystick.internal.codec;
 import static org.tallystick.internal.codec.GenesisJson.names;
 import static org.tallystick.internal.codec.JsonText.object;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Economy;
 import org.tallystick.model.Economy.FeeTerms;
 import org.tallystick.model.Economy.FirstBalance;
+import org.tallystick.model.StakingTerms;
 
 /** Maps the {@code economy} member of the genesis JSON. */
 final class EconomyJson {
@@ -21,6 +23,16 @@ final class EconomyJson {
     private static final Set<String> BALANCE = names("account", "amount");
     private static final Set<String> FEES =
             names("min_price", "max_price", "units_per_byte", "target_units_per_second", "doubling_ms");
+    private static final Set<String> STAKING = names(
+            "max_validators",
+            "min_stake",
+            "unbonding_ms",
+            "election_interval_ms",
+            "round_ms",
+            "max_missed_rounds",
+            "slash_percent",
+            "initial_stakes");
+    private static final Set<String> INITIAL_STAKE = names("operator", "stake", "commission_percent");
 
     private EconomyJson() {}
 
@@ -34,7 +46,7 @@ final class EconomyJson {
         }
         FeeTerms fees = fees(in.get("fees"));
         Optional<Economy.Staking> staking =
-                in.containsKey("staking") ? Optional.of(StakingJson.read(in.get("staking"))) : Optional.empty();
+                in.containsKey("staking") ? Optional.of(staking(in.get("staking"))) : Optional.empty();
         return object.create(() -> new Economy(in.get("symbol").text(), balances, fees, staking));
     }
 
@@ -46,6 +58,27 @@ final class EconomyJson {
                 in.get("units_per_byte").natural(),
                 positive(in.get("target_units_per_second")),
                 positive(in.get("doubling_ms"))));
+    }
+
+    private static Economy.Staking staking(JsonNode object) throws MalformedException {
+        Map<String, JsonNode> in = object.object(STAKING);
+        List<Economy.InitialStake> initialStakes = new ArrayList<>();
+        for (JsonNode item : in.get("initial_stakes").list(StakingTerms.MAX_VALIDATORS)) {
+            Map<String, JsonNode> fields = item.object(INITIAL_STAKE);
+            initialStakes.add(item.create(() -> new Economy.InitialStake(
+                    GenesisJson.account(fields.get("operator")),
+                    Amount.of(positive(fields.get("stake"))),
+                    fields.get("commission_percent").natural())));
+        }
+        StakingTerms terms = object.create(() -> new StakingTerms(
+                in.get("max_validators").natural(),
+                Amount.of(positive(in.get("min_stake"))),
+                Duration.ofMillis(positive(in.get("unbonding_ms"))),
+                Duration.ofMillis(positive(in.get("election_interval_ms"))),
+                Duration.ofMillis(positive(in.get("round_ms"))),
+                in.get("max_missed_rounds").natural(),
+                in.get("slash_percent").natural()));
+        return object.create(() -> new Economy.Staking(terms, initialStakes));
     }
 
     private static long positive(JsonNode number) throws MalformedException {
@@ -65,7 +98,26 @@ final class EconomyJson {
                 "target_units_per_second", fees.targetUnitsPerSecond(),
                 "doubling_ms", fees.doublingMs());
         Map<String, Object> all = object("symbol", economy.symbol(), "balances", balances, "fees", terms);
-        economy.staking().ifPresent(staking -> all.put("staking", StakingJson.print(staking)));
+        economy.staking().ifPresent(staking -> all.put("staking", printStaking(staking)));
         return all;
+    }
+
+    private static Map<String, Object> printStaking(Economy.Staking staking) {
+        StakingTerms terms = staking.terms();
+        List<Map<String, Object>> initialStakes = staking.initialStakes().stream()
+                .map(initialStake -> object(
+                        "operator", initialStake.operator(),
+                        "stake", initialStake.stake().units(),
+                        "commission_percent", initialStake.commissionPercent()))
+                .toList();
+        return object(
+                "max_validators", terms.maxValidators(),
+                "min_stake", terms.minStake().units(),
+                "unbonding_ms", terms.unbonding().toMillis(),
+                "election_interval_ms", terms.electionInterval().toMillis(),
+                "round_ms", terms.round().toMillis(),
+                "max_missed_rounds", terms.maxMissedRounds(),
+                "slash_percent", terms.slashPercent(),
+                "initial_stakes", initialStakes);
     }
 }
