@@ -72,7 +72,7 @@ public final class ActionTracker {
 
     private ActionTracker() {}
 
-    static void note(SystemContext context, String kind, Bytes subject) {
+    static void note(DecisionContext context, String kind, Bytes subject) {
         Bytes key = keyOf(kind, subject);
         Hash by = context.decision().map(Decision::id).orElse(context.transactionId());
         long otherAt = LastAction.read(context, key).timeExcluding(by);
@@ -110,7 +110,7 @@ public final class ActionTracker {
     }
 
     private static boolean isOvertaken(CallContext context, StateReader acts, String kind, Bytes subject) {
-        Optional<Decision> waited = ((SystemContext) context)
+        Optional<Decision> waited = ((DecisionContext) context)
                 .decision()
                 .filter(decision -> !decision.id().equals(context.transactionId()));
         if (waited.isEmpty()) {

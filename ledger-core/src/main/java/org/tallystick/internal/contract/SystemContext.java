@@ -2,8 +2,6 @@ package org.tallystick.internal.contract;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
-import org.tallystick.contract.ApprovalContext;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.EncodedCall;
@@ -16,11 +14,8 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 
-/**
- * Privileged extension of {@link CallContext} for built-in contracts. If any other contract uses it to change state, its call
- * fails.
- */
-public interface SystemContext extends CallContext, ApprovalContext {
+/** Privileged extension of {@link CallContext}. Only the context of a built-in contract implements it. */
+public interface SystemContext extends DecisionContext {
     /** The scope of a role that covers all other scopes. */
     String GLOBAL_SCOPE = "";
 
@@ -123,29 +118,9 @@ public interface SystemContext extends CallContext, ApprovalContext {
     /** Returns the encoded calls that a contract's {@link DueQuery} reports at the block time; empty if it has no such query. */
     List<Bytes> dueCalls(ContractId contract) throws ContractRevert;
 
-    /** Returns the order or proposal this call belongs to. */
-    Optional<Decision> decision();
-
     /** Returns the governors that approved this call's proposal; empty outside a proposal and in previews. */
     default List<AccountId> approvers() {
         return decision().map(Decision::approvers).orElse(List.of());
-    }
-
-    @Override
-    default ApprovalContext approvals() {
-        return this;
-    }
-
-    @Override
-    default void recordAction(String kind, Bytes subject) {
-        ActionTracker.note(this, kind, subject);
-    }
-
-    @Override
-    default void requireNotSuperseded(String kind, Bytes subject) throws ContractRevert {
-        if (ActionTracker.isOvertaken(this, kind, subject)) {
-            throw ActionTracker.overtaken();
-        }
     }
 
     /** Returns the schemas that a new version must be compatible with, oldest first; empty bytes for a version without records. Metered. */

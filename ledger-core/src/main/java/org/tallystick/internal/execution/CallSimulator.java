@@ -51,7 +51,8 @@ public record CallSimulator(ContractSet contracts, BlockState head, StateReads s
     /** Runs a transaction's call. No signature proves its sender, so queries are made on behalf of {@code reader}. */
     public Estimate estimate(Transaction body, AccountId reader) {
         ResourceMeter meter = new ResourceMeter(body.resourceLimit());
-        ContractCallContext context = newContext(TransactionCodec.id(body), body, new StateOverlay(state), meter);
+        ContractCallContext context =
+                ContractCallContext.of(scopeOf(TransactionCodec.id(body), body, meter), new StateOverlay(state));
         context.setDryRunReader(reader);
         try {
             Contract<?> contract = contracts.find(body.contract()).orElseThrow();
@@ -70,7 +71,7 @@ public record CallSimulator(ContractSet contracts, BlockState head, StateReads s
                 .build();
         StateOverlay callState = new StateOverlay(state);
         ResourceMeter meter = new ResourceMeter(maxResourceLimit());
-        ContractCallContext context = newContext(Hash.ZERO, body, callState, meter);
+        SystemCallContext context = new SystemCallContext(scopeOf(Hash.ZERO, body, meter), callState);
         Decision decision = PreviewDecisions.of(
                 proposal,
                 Instant.ofEpochMilli(time),
@@ -81,7 +82,7 @@ public record CallSimulator(ContractSet contracts, BlockState head, StateReads s
         });
     }
 
-    private ContractCallContext newContext(Hash id, Transaction body, StateOverlay callState, ResourceMeter meter) {
-        return new ContractCallContext(contracts, id, body, head, time, callState, meter, new StateKeys.Hasher());
+    private TransactionScope scopeOf(Hash id, Transaction body, ResourceMeter meter) {
+        return new TransactionScope(contracts, id, body, head, time, meter, new StateKeys.Hasher());
     }
 }

@@ -8,41 +8,26 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.tallystick.bridge.BridgeContract;
-import org.tallystick.codec.AccountCodec;
-import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.BridgeContext;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.ContractRevert;
-import org.tallystick.contract.Deposit;
-import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Membership;
 import org.tallystick.contract.Proven;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Signed;
-import org.tallystick.contract.StateReader;
 import org.tallystick.contract.Statement;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.approvals.ApprovalsContract;
-import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.governance.GovernanceContract;
-import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.group.Group;
-import org.tallystick.contract.registry.RegistryContract;
-import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.internal.contract.Decision;
+import org.tallystick.internal.contract.DecisionContext;
 import org.tallystick.internal.contract.IdempotencyKeys;
 import org.tallystick.internal.contract.LibraryReverts;
-import org.tallystick.internal.contract.ProtocolRule;
-import org.tallystick.internal.contract.SystemContext;
-import org.tallystick.internal.execution.SystemContract.Privilege;
-import org.tallystick.internal.governance.GatekeeperRevocations;
-import org.tallystick.internal.governance.StakingConstraints;
 import org.tallystick.internal.limiter.CallTimer;
 import org.tallystick.internal.state.HashedKey;
-import org.tallystick.internal.state.SchemaHistory;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.text.CallLimit;
 import org.tallystick.model.AccountId;
@@ -56,85 +41,71 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NestedCall;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Receipt;
-import org.tallystick.model.Transaction;
 
 /**
  * A contract's only access to the ledger during one call. It confines reads and writes to the contract's own key space, and
  * bills each to the transaction's {@link ResourceMeter}. A nested call gets a context of its own, with the same meter.
  *
- * <p>The operations of {@link SystemContext} that reach beyond the contract's state need a {@link Privilege}, which only the
- * descriptor of a built-in contract can grant.
+ * <p>This is all that an application contract can do. A built-in contract gets a {@link SystemCallContext}.
  *
  * <p>Single-use, and confined to the thread that runs the call.
  */
-final class ContractCallContext implements SystemContext, BridgeContext {
+sealed class ContractCallContext implements DecisionContext, BridgeContext permits SystemCallContext {
     private static final String REENTRANT_CALL = "reentrant-call";
 
+    final TransactionScope scope;
+    final ContractId contract;
+    final StateOverlay state;
     private final ContractSet contracts;
-    private final Hash id;
-    private final Transaction transaction;
-    private final ContractId contract;
+    private final ResourceMeter meter;
     private final AccountId sender;
     private final Optional<ContractCallContext> caller;
-    private final BlockState parent;
-    private final long timestamp;
-    private final StateOverlay state;
-    private final ResourceMeter meter;
-    private final StateKeys.Hasher hasher;
     private final CallLog log;
     private AccountId self; // derived on first use
     private HashedKey lastKey; // a contract usually writes the key that it just read
-    private Optional<Decision> decision = Optional.empty(); // set in the context that makes the decision's calls
-    private boolean isAttachmentCall;
     private Optional<AccountId> dryRunReader = Optional.empty();
-    private Optional<ApprovedOrder> stepOf = Optional.empty(); // present in the context that makes a step's calls
     private Throwable localFailure; // a failure that may not occur on other nodes
-    private List<ContractId> path = List.of(); // in a call from a contract: all contracts of the chain, outermost first
+    private List<ContractId> path = List.of();
     private Exception nestedFailure; // the first one, which the contract cannot swallow
 
-    ContractCallContext(
-            ContractSet contracts,
-            Hash id,
-            Transaction transaction,
-            BlockState parent,
-            long timestamp,
-            StateOverlay state,
-            ResourceMeter meter,
-            StateKeys.Hasher hasher) {
-        this.hasher = hasher;
-        this.id = id;
-        this.transaction = transaction;
-        this.contract = transaction.contract();
-        this.sender = transaction.sender();
+    /** Creates the context of a transaction's own call. */
+    ContractCallContext(TransactionScope scope, StateOverlay state) {
+        this.scope = scope;
+        this.contracts = scope.contracts();
+        this.meter = scope.meter();
+        this.contract = scope.transaction().contract();
+        this.state = state;
+        this.sender = scope.transaction().sender();
         this.caller = Optional.empty();
         this.log = new CallLog();
-        this.parent = parent;
-        this.contracts = contracts;
-        this.timestamp = timestamp;
-        this.state = state;
-        this.meter = meter;
     }
 
-    /** Creates the context of a nested governance call, which shares its caller's accounting. */
-    private ContractCallContext(ContractCallContext caller, ContractId contract, StateOverlay state) {
-        this(caller, contract, state, GovernanceContract.ACCOUNT, caller.log);
-    }
-
-    private ContractCallContext(
+    /** Creates the context of a nested call, which shares its caller's accounting. */
+    ContractCallContext(
             ContractCallContext caller, ContractId contract, StateOverlay state, AccountId sender, CallLog log) {
-        this.id = caller.id;
+        this.scope = caller.scope;
         this.contracts = caller.contracts;
-        this.transaction = caller.transaction;
+        this.meter = caller.meter;
         this.contract = contract;
+        this.state = state;
         this.sender = sender;
         this.caller = Optional.of(caller);
-        this.parent = caller.parent;
-        this.timestamp = caller.timestamp;
-        this.state = state;
-        this.meter = caller.meter;
-        this.hasher = caller.hasher;
-        this.dryRunReader = caller.dryRunReader;
         this.log = log;
+        this.dryRunReader = caller.dryRunReader;
+    }
+
+    /** Returns the kind of context that the transaction's contract is entitled to. */
+    static ContractCallContext of(TransactionScope scope, StateOverlay state) {
+        return BuiltInContracts.isBuiltIn(scope.transaction().contract())
+                ? new SystemCallContext(scope, state)
+                : new ContractCallContext(scope, state);
+    }
+
+    /** Like {@link #of}, for a call nested in this one. */
+    ContractCallContext nested(ContractId called, StateOverlay calledState, AccountId from, CallLog calledLog) {
+        return BuiltInContracts.isBuiltIn(called)
+                ? new SystemCallContext(this, called, calledState, from, calledLog)
+                : new ContractCallContext(this, called, calledState, from, calledLog);
     }
 
     // The contract's own state
@@ -162,7 +133,7 @@ final class ContractCallContext implements SystemContext, BridgeContext {
         state.delete(hashed(key));
     }
 
-    private Bytes read(HashedKey key) {
+    Bytes read(HashedKey key) {
         try {
             return state.get(key);
         } catch (RuntimeException | Error e) {
@@ -176,7 +147,7 @@ final class ContractCallContext implements SystemContext, BridgeContext {
             throw CallLimit.INVALID_KEY_SIZE.exceeded("a state key has 1 to 256 bytes, not " + key.size());
         }
         if (lastKey == null || !lastKey.key().key().equals(key)) {
-            lastKey = HashedKey.of(StateKey.of(contract, key), hasher);
+            lastKey = HashedKey.of(StateKey.of(contract, key), scope.hasher());
         }
         return lastKey;
     }
@@ -198,33 +169,33 @@ final class ContractCallContext implements SystemContext, BridgeContext {
 
     @Override
     public Hash transactionId() {
-        return id;
+        return scope.id();
     }
 
     @Override
     public List<Hash> attachments() {
-        return transaction.attachments();
+        return scope.transaction().attachments();
     }
 
     @Override
     public long height() {
-        return parent.height() + 1;
+        return scope.parent().height() + 1;
     }
 
     @Override
     public Instant timestamp() {
-        return Instant.ofEpochMilli(timestamp);
+        return Instant.ofEpochMilli(scope.timestamp());
     }
 
     @Override
     public Hash chainId() {
-        return parent.header().chainId();
+        return scope.parent().header().chainId();
     }
 
     @Override
     public Hash historyRoot() {
         meter.read(Long.SIZE * Hash.SIZE); // at most one hash for each bit of the height
-        return parent.history().root();
+        return scope.parent().history().root();
     }
 
     @Override
@@ -232,23 +203,16 @@ final class ContractCallContext implements SystemContext, BridgeContext {
         meter.read(Hash.SIZE);
         boolean within = height >= 0 && height >= height() - MAX_LOOK_BACK && height < height();
         try {
-            return within ? Optional.of(parent.hashAt(height)) : Optional.empty();
+            return within ? Optional.of(scope.parent().hashAt(height)) : Optional.empty();
         } catch (RuntimeException | Error e) {
             recordLocalFailure(e);
             throw e;
         }
     }
 
-    @Override
+    /** Returns the validators and parameters of this block. */
     public LedgerConfig config() {
-        return parent.epochInfo().config();
-    }
-
-    @Override
-    public LedgerConfig decidedConfig() {
-        StateReader unmetered = new ContractStateReader(contracts, GovernanceContract.ID, this::read);
-        return GovernanceState.decided(readOnlyStateOf(GovernanceContract.ID), unmetered)
-                .orElse(config());
+        return scope.parent().epochInfo().config();
     }
 
     // Events
@@ -268,11 +232,6 @@ final class ContractCallContext implements SystemContext, BridgeContext {
 
     CallLog log() {
         return log;
-    }
-
-    @Override
-    public int eventCount() {
-        return log.events().size();
     }
 
     // Signatures and metered computation
@@ -301,11 +260,6 @@ final class ContractCallContext implements SystemContext, BridgeContext {
     }
 
     @Override
-    public void charge(long units) {
-        meter.use(units);
-    }
-
-    @Override
     public <T extends Statement> T accept(Signed<T> signed) throws ContractRevert {
         return contracts.codecOf(contract).accept(signed, this);
     }
@@ -322,7 +276,7 @@ final class ContractCallContext implements SystemContext, BridgeContext {
         return readOnlyStateOf(contract).query(query);
     }
 
-    @Override
+    /** Reads the state of a contract. Metered. */
     public ContractStateReader readOnlyStateOf(ContractId of) {
         return new ContractStateReader(contracts, of, this::read, meter, 0, Optional.empty(), this::requireNoReentry);
     }
@@ -339,7 +293,7 @@ final class ContractCallContext implements SystemContext, BridgeContext {
 
     @Override
     public Optional<AccountRecord> account(AccountId account) {
-        Bytes value = read(HashedKey.of(StateKey.account(account), hasher));
+        Bytes value = read(HashedKey.of(StateKey.account(account), scope.hasher()));
         meter.read(Hash.SIZE + (value == null ? 0 : value.size()));
         return Optional.ofNullable(value).map(AccountValidator::decode);
     }
@@ -356,15 +310,8 @@ final class ContractCallContext implements SystemContext, BridgeContext {
     }
 
     /** Reverts a call that is paused by an emergency stop. Not metered. */
-    @Override
     public void requireRunning(Object call) throws ContractRevert {
         contracts.requireRunning(contract, call, timestamp(), this::read);
-    }
-
-    @Override
-    public IdempotencyKeys idempotencyKeys() {
-        require(BuiltInContracts.isBuiltIn(contract), "only built-in contracts may use idempotency keys");
-        return idempotencyKeysForLedger();
     }
 
     IdempotencyKeys idempotencyKeysForLedger() {
@@ -386,44 +333,6 @@ final class ContractCallContext implements SystemContext, BridgeContext {
         return readOnlyStateOf(contract).startOf(date);
     }
 
-    @Override
-    public boolean hasCall(String name, String call) {
-        return contracts.hasCall(name, call);
-    }
-
-    @Override
-    public boolean isContractAccount(AccountId account) {
-        return contracts.byId().keySet().stream().anyMatch(id -> id.account().equals(account));
-    }
-
-    @Override
-    public boolean isCallerOlderThan(ProtocolRule rule) {
-        return path.size() > 1
-                && ProtocolHeights.isOlder(path.get(path.size() - 2), rule, parent.versions(), this::read);
-    }
-
-    @Override
-    public List<Bytes> dueCalls(ContractId of) throws ContractRevert {
-        return readOnlyStateOf(of).dueCalls(timestamp());
-    }
-
-    @Override
-    public List<Bytes> schemaHistory(ContractId of) {
-        return SchemaHistory.texts(
-                key -> {
-                    Bytes value = read(key);
-                    meter.read(value == null ? 0 : value.size());
-                    return value;
-                },
-                of);
-    }
-
-    @Override
-    public Amount tokenBalance(AccountId account) {
-        meter.read(2 * Hash.SIZE);
-        return TokenBalances.of(this::read).get(this::read, account);
-    }
-
     // Calls between contracts
 
     @Override
@@ -439,12 +348,23 @@ final class ContractCallContext implements SystemContext, BridgeContext {
         }
     }
 
+    /** Returns whether this is the transaction's top-level call. */
+    public boolean isOutermost() {
+        return caller.isEmpty();
+    }
+
+    /** In a call from a contract, returns all contracts of the chain, outermost first; otherwise none. */
+    List<ContractId> path() {
+        return path;
+    }
+
     private ContractCallContext calleeContext(ContractId callee) {
-        ContractCallContext inner = new ContractCallContext(this, callee, state, self(), log);
+        ContractCallContext inner = nested(callee, state, self(), log);
         inner.path = new ArrayList<>(path.isEmpty() ? List.of(contract) : path);
         inner.path.add(callee);
         // A reader that has named itself as the sender gets the estimate of the real call.
-        inner.dryRunReader = dryRunReader.filter(reader -> !reader.equals(transaction.sender()));
+        inner.dryRunReader =
+                dryRunReader.filter(reader -> !reader.equals(scope.transaction().sender()));
         return inner;
     }
 
@@ -463,7 +383,7 @@ final class ContractCallContext implements SystemContext, BridgeContext {
             Bytes result = run(call);
             meter.read(call.size() + result.size()); // unlike a transaction's, both are encoded and decoded here
             int depth = path.size() - 1;
-            int emitted = eventCount() - began.events();
+            int emitted = log.events().size() - began.events();
             log.add(began, new NestedCall(path.get(depth - 1), contract, name, depth, began.events(), emitted));
             return result;
         } catch (ContractRevert e) {
@@ -493,10 +413,8 @@ final class ContractCallContext implements SystemContext, BridgeContext {
         }
     }
 
-    // Nested calls and privileges
-
     /** Runs a call of this context's contract. */
-    private Bytes run(Bytes call) throws ContractRevert {
+    Bytes run(Bytes call) throws ContractRevert {
         meter.call(call.size());
         try {
             return ContractSet.run(
@@ -511,104 +429,29 @@ final class ContractCallContext implements SystemContext, BridgeContext {
         }
     }
 
-    @Override
-    public boolean isOutermost() {
-        return caller.isEmpty();
-    }
-
-    private boolean has(Privilege privilege) {
-        return BuiltInContracts.hasPrivilege(contract, privilege);
-    }
-
-    /** The exception is deterministic, so the call gets a receipt that says that it has failed. */
-    private static void require(boolean condition, String message) {
-        if (!condition) {
-            throw new IllegalStateException(message);
-        }
-    }
-
-    // Governance
-
-    /** Runs a proposal's calls atomically, as the governors' joint account. Each built-in contract may then veto the result. */
-    @Override
-    public void callAll(List<EncodedCall> calls, Decision on) throws ContractRevert {
-        require(
-                isOutermost() && has(Privilege.EXECUTE_DECISIONS),
-                "only the contract governance may call other contracts");
-        decision = Optional.of(on);
-        StateOverlay atomicState = new StateOverlay(state);
-        CallLog.Mark before = log.mark();
-        try {
-            for (EncodedCall call : calls) {
-                new ContractCallContext(this, new ContractId(call.contract()), atomicState).run(call.call());
-            }
-            for (SystemContract<?> builtIn : BuiltInContracts.all()) {
-                if (contracts.has(builtIn.id())) {
-                    builtIn.rules().checkDecision(new ContractCallContext(this, builtIn.id(), atomicState));
-                }
-            }
-        } catch (ContractRevert e) {
-            log.truncate(before);
-            throw e;
-        }
-        state.merge(atomicState);
-    }
+    // The proposal or order that a call belongs to
 
     /** A callee knows when the decision was prepared, so that it cannot undo a later action, but gets none of its authority. */
     @Override
     public Optional<Decision> decision() {
-        return caller.flatMap(outer -> outer.decision.or(outer::decision))
+        return caller.flatMap(outer -> outer.executedDecision().or(outer::decision))
                 .map(made -> path.isEmpty() ? made : new Decision(made.id(), made.preparedAt(), List.of()));
     }
 
-    @Override
-    public boolean approveReleases(Hash proposal) {
-        require(has(Privilege.EXECUTE_DECISIONS), "only the contract governance may record approvals");
-        return RegistryState.approveLate(new ContractCallContext(this, RegistryContract.ID, state), proposal, sender);
+    /** Returns the decision whose calls this context makes. */
+    Optional<Decision> executedDecision() {
+        return Optional.empty();
     }
 
-    @Override
-    public void checkProposedCalls(List<EncodedCall> calls) throws ContractRevert {
-        GatekeeperRevocations.requireAlone(calls);
-    }
-
-    @Override
-    public void checkConfigChange(LedgerConfig before, LedgerConfig after) throws ContractRevert {
-        StakingConstraints.check(before, after, this);
-    }
-
-    // Batches and approved orders
-
-    /** Runs one call of a batch or an order step. The call has its own limit on events. */
-    @Override
-    public Bytes callAs(AccountId from, ContractId called, Bytes call) throws ContractRevert {
-        require(
-                stepOf.isPresent() || (isOutermost() && has(Privilege.CALL_FOR_SENDER)),
-                "only a batch or an order step may make calls on behalf of a sender");
-        ContractCallContext inner = new ContractCallContext(this, called, state, from, new CallLog());
-        Bytes result = inner.run(call);
-        log.addAll(inner.log);
-        return result;
-    }
-
-    /** Runs one step of an approved order atomically: its changes and events are kept only if all its calls succeed. */
-    @Override
-    public List<Bytes> inOrder(ApprovedOrder order, Instant preparedAt, Calls calls) throws ContractRevert {
-        require(isOutermost() && has(Privilege.EXECUTE_ORDERS), "only the contract approvals may execute orders");
-        StateOverlay atomicState = new StateOverlay(state);
-        ContractCallContext step = new ContractCallContext(this, contract, atomicState, sender, new CallLog());
-        step.stepOf = Optional.of(order);
-        step.decision = Optional.of(new Decision(order.id(), preparedAt, List.of()));
-        List<Bytes> results = calls.execute(step);
-        state.merge(atomicState);
-        log.addAll(step.log);
-        return results;
+    /** Returns the order of which this context runs a step. */
+    Optional<ApprovedOrder> executedOrder() {
+        return Optional.empty();
     }
 
     /** Returns the order whose step made this call directly. */
     @Override
     public Optional<ApprovedOrder> order() {
-        return caller.flatMap(outer -> outer.stepOf);
+        return caller.flatMap(ContractCallContext::executedOrder);
     }
 
     @Override
@@ -628,52 +471,8 @@ final class ContractCallContext implements SystemContext, BridgeContext {
     /** Has the bridge contract check an event of another ledger, in a nested call whose sender is this contract. */
     @Override
     public <T extends Event> T accept(Proven<T> proven, String ledger, String emitter) throws ContractRevert {
-        new ContractCallContext(this, BridgeContract.ID, state, self(), log)
-                .run(ProvenEvents.acceptance(proven, ledger, emitter, chainId()));
+        nested(BridgeContract.ID, state, self(), log).run(ProvenEvents.acceptance(proven, ledger, emitter, chainId()));
         return proven.event();
-    }
-
-    // Attachments
-
-    /** Registers an attachment of this call. The register verifies its custody. */
-    void register(Deposit deposit, Class<?> personal) throws ContractRevert {
-        if (!path.isEmpty()) {
-            throw LibraryReverts.of("attachment-in-nested-call");
-        }
-        ContractCallContext register = new ContractCallContext(this, AttachmentsContract.ID, state, sender, log);
-        register.isAttachmentCall = true;
-        register.run(BuiltInContracts.registration(deposit, personal));
-    }
-
-    @Override
-    public boolean isAttachmentCall() {
-        return isAttachmentCall;
-    }
-
-    // Writes outside the contract's own state: accounts, the native token and staking
-
-    @Override
-    public void setAccount(AccountId account, AccountRecord record) {
-        require(has(Privilege.CHANGE_ACCOUNTS), "only the contract accounts may change accounts");
-        require(!account.equals(GovernanceContract.ACCOUNT), "the governors' joint account cannot have keys");
-        Bytes value = AccountCodec.encode(record);
-        meter.write(Hash.SIZE + value.size());
-        state.put(HashedKey.of(StateKey.account(account), hasher), value);
-    }
-
-    @Override
-    public void moveTokens(AccountId from, AccountId to, Amount amount) {
-        require(BuiltInContracts.isBuiltIn(contract), "only built-in contracts may transfer the native token");
-        meter.write(4 * Hash.SIZE);
-        state.merge(TokenBalances.of(this::read).move(this::read, from, to, amount));
-    }
-
-    @Override
-    public CallContext stateOf(ContractId other) {
-        require(
-                has(Privilege.WRITE_OTHER_CONTRACTS),
-                "only the contract staking may change the state of other contracts");
-        return new ContractCallContext(this, other, state);
     }
 
     // Failures of this node

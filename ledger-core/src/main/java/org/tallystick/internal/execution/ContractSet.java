@@ -236,8 +236,10 @@ public record ContractSet(
         if (decoded instanceof Call<?> typed && contract instanceof RecordContract records) {
             var attached = records.codec().attachments(typed);
             for (int i = 0; i < attached.size(); i++) {
-                context.register(
-                        attached.get(i).getKey().deposit(), attached.get(i).getValue());
+                SystemCallContext.register(
+                        context,
+                        attached.get(i).getKey().deposit(),
+                        attached.get(i).getValue());
             }
         }
         Bytes result;

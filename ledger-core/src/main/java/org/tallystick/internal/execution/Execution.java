@@ -102,8 +102,9 @@ public final class Execution {
         StateOverlay callState = new StateOverlay(block.state());
         charge.reserve(callState);
         ResourceMeter meter = new ResourceMeter(body.resourceLimit());
-        ContractCallContext context = new ContractCallContext(
-                block.contracts(), transaction.id(), body, block.parent(), block.timestamp(), callState, meter, hasher);
+        TransactionScope scope = new TransactionScope(
+                block.contracts(), transaction.id(), body, block.parent(), block.timestamp(), meter, hasher);
+        ContractCallContext context = ContractCallContext.of(scope, callState);
 
         Outcome outcome = runner.run(transaction.transaction(), context, meter, knownSteps);
         context.rethrowLocalException();

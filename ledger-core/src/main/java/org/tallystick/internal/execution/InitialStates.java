@@ -118,15 +118,9 @@ final class InitialStates {
         StateOverlay state = new StateOverlay(key -> null);
         ResourceMeter unlimited = new ResourceMeter(Long.MAX_VALUE);
         BlockState noParent = null; // the contract reads only its own state and the time
-        writer.accept(new ContractCallContext(
-                ContractSet.NONE,
-                Hash.ZERO,
-                none,
-                noParent,
-                genesis.timestamp(),
-                state,
-                unlimited,
-                new StateKeys.Hasher()));
+        TransactionScope scope = new TransactionScope(
+                ContractSet.NONE, Hash.ZERO, none, noParent, genesis.timestamp(), unlimited, new StateKeys.Hasher());
+        writer.accept(new SystemCallContext(scope, state));
         return state.changes();
     }
 

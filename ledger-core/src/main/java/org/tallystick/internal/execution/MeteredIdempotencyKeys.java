@@ -7,7 +7,6 @@ import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.contract.IdempotencyKeys;
 import org.tallystick.internal.contract.ProtocolRule;
-import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
@@ -16,14 +15,15 @@ import org.tallystick.model.Parameters;
 
 /** One call's access to the {@link IdempotencyTable}, billed like reads and writes of contract state. Not thread-safe. */
 final class MeteredIdempotencyKeys implements IdempotencyKeys {
-    private final SystemContext context;
+    private final ContractCallContext context;
     private final ContractId contract;
     private final IdempotencyTable table;
     private final ResourceMeter meter;
     private final boolean isPermanent;
     private final List<Hash> added = new ArrayList<>();
 
-    MeteredIdempotencyKeys(SystemContext context, ContractId contract, IdempotencyTable table, ResourceMeter meter) {
+    MeteredIdempotencyKeys(
+            ContractCallContext context, ContractId contract, IdempotencyTable table, ResourceMeter meter) {
         this.context = context;
         this.contract = contract;
         this.table = table;

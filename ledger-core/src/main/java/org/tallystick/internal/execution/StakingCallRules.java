@@ -1,14 +1,20 @@
 package org.tallystick.internal.execution;
 
 import java.util.Optional;
+import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Payer;
 import org.tallystick.contract.Payer.Purpose;
 import org.tallystick.contract.staking.StakingRecords;
+import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.Transaction;
 
-/** On a ledger with fees, the calls with which validators advance the staking rounds have reserved capacity. */
+/**
+ * The ledger's rules for {@code staking}. The calls with which validators advance its rounds have reserved capacity, and the
+ * governors cannot overrule its elections.
+ */
 public final class StakingCallRules implements SystemCallRules {
     /** None of these can succeed repeatedly without limit. */
     private static final CallNames MAINTENANCE_CALLS = CallNames.of(
@@ -43,5 +49,17 @@ public final class StakingCallRules implements SystemCallRules {
     private static boolean maySend(Transaction body, StateReads state, PrivilegedSenders privileged) {
         return privileged.isValidator(body.sender(), state)
                 || (isReadinessAnnouncement(body) && privileged.isCalled(body.sender(), state));
+    }
+
+    /** Reverts a change of validators, and parameters that are incompatible with the staking terms. */
+    @Override
+    public void checkConfigChange(LedgerConfig before, LedgerConfig after, SystemContext context)
+            throws ContractRevert {
+        if (!before.validators().validators().equals(after.validators().validators())) {
+            throw new ContractRevert(new StakingRecords.StakeElects()).from(Genesis.STAKING_CONTRACT);
+        }
+        if (!context.query(new StakingRecords.CurrentTerms()).allows(after.parameters())) {
+            throw new ContractRevert(new StakingRecords.UnfitParameters()).from(Genesis.STAKING_CONTRACT);
+        }
     }
 }

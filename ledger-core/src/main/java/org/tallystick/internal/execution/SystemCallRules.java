@@ -6,6 +6,7 @@ import org.tallystick.contract.Payer;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.Transaction;
 
 /**
@@ -57,4 +58,8 @@ interface SystemCallRules {
 
     /** Checks the contract's invariants after the calls of a governance decision, in a context on its own state. */
     default void checkDecision(SystemContext context) throws ContractRevert {}
+
+    /** Reverts a change of the configuration that the contract forbids. The context is that of {@code governance}. */
+    default void checkConfigChange(LedgerConfig before, LedgerConfig after, SystemContext context)
+            throws ContractRevert {}
 }

@@ -82,7 +82,9 @@ public final class ProbeContract extends RecordContract {
                 values.put(context, put.key(), Bytes.wrap(new byte[put.size()]));
             }
         });
-        voidCall(Burn.class, (burn, context) -> ((SystemContext) context).charge(burn.units()));
+        voidCall(
+                Burn.class,
+                (burn, context) -> ((ContractCallContext) context).scope.meter().use(burn.units()));
         voidCall(
                 Collect.class,
                 (collect, context) -> context.call(new TokenContract.TransferFrom(
@@ -102,7 +104,7 @@ public final class ProbeContract extends RecordContract {
         }
     }
 
-    private void escalate(Operation operation, SystemContext context) throws ContractRevert {
+    void escalate(Operation operation, SystemContext context) throws ContractRevert {
         AccountId sender = context.sender();
         switch (operation) {
             case CALL_ALL -> context.callAll(List.of(), new Decision(Hash.ZERO, context.timestamp(), List.of()));
