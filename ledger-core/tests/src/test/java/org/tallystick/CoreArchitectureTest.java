@@ -101,7 +101,6 @@ class CoreArchitectureTest extends ArchitectureContract {
         "lifecycle, execution",
         "chain,     state trie execution",
         "peers,     state chain execution",
-        "diagnosis, lifecycle peers",
         "mempool,   state execution lifecycle chain peers",
         "quota,     state execution mempool",
         "staking,   state execution lifecycle chain mempool",
@@ -112,6 +111,7 @@ class CoreArchitectureTest extends ArchitectureContract {
         "engine,    state execution lifecycle chain peers mempool sync block",
         "repair,    execution lifecycle chain sync",
         "query,     state execution lifecycle chain mempool code fees",
+        "diagnosis, execution lifecycle chain peers quota sync block engine repair query",
         "remote,    execution query",
         "tenant,    execution chain peers mempool sync engine code",
     })

@@ -33,8 +33,8 @@ import org.tallystick.internal.node.CodePolicy;
 import org.tallystick.internal.node.DueCallKeeper;
 import org.tallystick.internal.node.FileWatermarkStore;
 import org.tallystick.internal.node.GatekeeperAccounts;
+import org.tallystick.internal.node.LedgerOpener;
 import org.tallystick.internal.node.NodeConfig;
-import org.tallystick.internal.node.NodeSupervisor;
 import org.tallystick.internal.node.WatermarkConfig;
 import org.tallystick.internal.runtime.DedicatedThread;
 import org.tallystick.internal.runtime.RuntimeFactory;
@@ -504,7 +504,7 @@ public final class LedgerBuilder {
                 declaredLosses,
                 identity.keyFile().map(KeyUsageLog::new));
         HostResources shared = host.map(LedgerHost::resources).orElseGet(HostResources::unshared);
-        Function<RuntimeFactory, Ledger> opener = runtimes -> NodeSupervisor.open(
+        Function<RuntimeFactory, Ledger> opener = runtimes -> LedgerOpener.open(
                 NodeConfig.production(
                         genesis,
                         identity,

@@ -1,2 +1,2 @@
-/** Collects what nodes report about themselves, and derives the diagnosis. Nothing here is an input to consensus. */
+/** Derives a ledger's health from its node's components, and from what peers report about themselves. */
 package org.tallystick.internal.diagnosis;

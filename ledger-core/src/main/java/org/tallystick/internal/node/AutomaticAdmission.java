@@ -21,6 +21,7 @@ import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.contract.ProtocolRule;
+import org.tallystick.internal.diagnosis.HealthReporter;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.Violation;
 import org.tallystick.internal.execution.WritePermissions;
@@ -50,17 +51,21 @@ final class AutomaticAdmission implements SenderAdmission {
     private static final Duration MAX_VALIDITY = Duration.ofSeconds(60);
 
     private final LedgerNode ledger;
+    private final LedgerContext context;
     private final NodeSupervisor supervisor;
+    private final HealthReporter healthReporter;
     private final Executor rounds;
     private final boolean hasMembers;
     private final AccountValidator senders;
     private final Map<AccountId, AdmissionRequest> waiting = new LinkedHashMap<>(); // guarded by this
     private boolean isRoundActive; // guarded by this
 
-    AutomaticAdmission(LedgerNode ledger, NodeSupervisor supervisor) {
+    AutomaticAdmission(LedgerNode ledger, LedgerParts ledgerParts) {
         this.ledger = ledger;
-        this.supervisor = supervisor;
-        this.rounds = Completion.forLedgerSteps(supervisor.callbacks());
+        this.context = ledgerParts.context;
+        this.supervisor = ledgerParts.supervisor;
+        this.healthReporter = ledgerParts.health;
+        this.rounds = Completion.forLedgerSteps(context.callbacks);
         this.senders = new AccountValidator(() -> ledger.config().parameters(), /* membersOnly= */ true);
         Genesis genesis = supervisor.node().genesis();
         this.hasMembers = genesis.lists(MembersContract.ID) && genesis.lists(AccessContract.ID);
@@ -88,9 +93,8 @@ final class AutomaticAdmission implements SenderAdmission {
                     && ProtocolRule.OWN_GATEKEEPERS.appliesTo(ledger.config().parameters())
                     && isNeeded.getAsBoolean()) {
                 CallDeadline deadline = CallDeadline.between(
-                        supervisor.retryDelays().runtime(), ledger.now().toEpochMilli(), validUntil);
-                return supervisor
-                        .retryDelays()
+                        context.retryDelays().runtime(), ledger.now().toEpochMilli(), validUntil);
+                return context.retryDelays()
                         .dispatcher()
                         .submit(() -> enqueue(new AdmissionRequest(account, signers, deadline)));
             }
@@ -150,13 +154,13 @@ final class AutomaticAdmission implements SenderAdmission {
         if (open.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        Health health = supervisor.healthOfNode();
+        Health health = healthReporter.healthOfNode();
         Optional<Gatekeeper> gatekeeper =
                 ledger.service(GatekeeperAccounts.class).flatMap(accounts -> accounts.find(ledger));
         if (gatekeeper.isPresent()) {
             return admit(open, gatekeeper.get());
         } else if (health.isLive() && !health.isRunning()) { // its state may be behind
-            return supervisor.retryDelays().after(RETRY_DELAY).thenAccept(isOpen -> {
+            return context.retryDelays().after(RETRY_DELAY).thenAccept(isOpen -> {
                 if (!isOpen) {
                     throw new LedgerClosedException();
                 }
@@ -182,7 +186,7 @@ final class AutomaticAdmission implements SenderAdmission {
                     request,
                     Reason.EXPIRED,
                     "the call expired before this node could admit it: "
-                            + supervisor.healthOfNode().describe());
+                            + healthReporter.healthOfNode().describe());
         }
         return request.done.isDone();
     }
@@ -217,7 +221,7 @@ final class AutomaticAdmission implements SenderAdmission {
         for (AdmissionRequest request : batch) {
             try {
                 Optional<String> choice = MembersState.choiceOf(members(), request.account);
-                long number = supervisor.retryDelays().runtime().random().nextLong(Long.MAX_VALUE);
+                long number = context.retryDelays().runtime().random().nextLong(Long.MAX_VALUE);
                 calls.addAll(request.calls(ledger, gatekeeper, choice, number));
             } catch (RuntimeException unsigned) {
                 request.done.completeExceptionally(unsigned);

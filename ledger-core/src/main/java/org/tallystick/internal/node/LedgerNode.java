@@ -34,6 +34,8 @@ import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.diagnosis.HealthReporter;
+import org.tallystick.internal.diagnosis.HealthWatch;
 import org.tallystick.internal.engine.ReadBarriers;
 import org.tallystick.internal.mempool.LocallySigned;
 import org.tallystick.internal.mempool.Refusals;
@@ -66,7 +68,12 @@ import org.tallystick.proof.VerificationResult;
  * components: each asks for the current {@link NodeParts}. Thread-safe; every method runs on the caller's thread.
  */
 final class LedgerNode implements Ledger {
+    private final LedgerParts ledgerParts;
+    private final LedgerContext context;
     private final NodeSupervisor supervisor;
+    private final NodeRequests requests;
+    private final HealthReporter healthReporter;
+    private final HealthWatch healthWatch;
     private final SigningBackend signing;
     private final AccountLanes lanes;
     private final NodeState state;
@@ -75,21 +82,26 @@ final class LedgerNode implements Ledger {
     private final NodeOperations operations;
     private final BiFunction<LedgerClient, AccountClient, AccountClient> accountDecorator;
 
-    LedgerNode(NodeSupervisor supervisor, BiFunction<LedgerClient, AccountClient, AccountClient> accountDecorator) {
+    LedgerNode(LedgerParts ledgerParts, BiFunction<LedgerClient, AccountClient, AccountClient> accountDecorator) {
         this.accountDecorator = accountDecorator;
-        this.supervisor = supervisor;
-        this.state = new NodeState(supervisor, supervisor.node().genesis());
-        this.chain = new NodeChain(supervisor);
-        this.governance = new NodeGovernance(this, supervisor);
-        this.operations = new NodeOperations(this, supervisor);
-        this.signing = new NodeSigningBackend(this, () -> parts().clock(), new AutomaticAdmission(this, supervisor));
-        this.lanes = new AccountLanes(signing, supervisor.retryDelays());
+        this.ledgerParts = ledgerParts;
+        this.context = ledgerParts.context;
+        this.supervisor = ledgerParts.supervisor;
+        this.requests = ledgerParts.requests;
+        this.healthReporter = ledgerParts.health;
+        this.healthWatch = ledgerParts.healthWatch;
+        this.state = new NodeState(ledgerParts, supervisor.node().genesis());
+        this.chain = new NodeChain(ledgerParts);
+        this.governance = new NodeGovernance(this, ledgerParts);
+        this.operations = new NodeOperations(this, ledgerParts);
+        this.signing = new NodeSigningBackend(this, () -> parts().clock(), new AutomaticAdmission(this, ledgerParts));
+        this.lanes = new AccountLanes(signing, context.retryDelays());
     }
 
     @Override
     public CompletableFuture<SubmitResult> submitForOutcome(SignedTransaction transaction) {
         return Completion.handOver(
-                supervisor.callbacks(), () -> lanes.watch(transaction.body(), admit(transaction, Optional.empty())));
+                context.callbacks, () -> lanes.watch(transaction.body(), admit(transaction, Optional.empty())));
     }
 
     /** Not tracked by the lanes: rejecting a forged copy would release the lane of a pending call. */
@@ -103,19 +115,19 @@ final class LedgerNode implements Ledger {
         if (supervisor.isClosed()) {
             return CompletableFuture.failedFuture(new LedgerClosedException());
         }
-        if (supervisor.standby().isOn()) {
+        if (context.standby.isOn()) {
             Rejection refusal = new Rejection(Rejection.Reason.NOT_RUNNING, Standby.MESSAGE);
             return CompletableFuture.completedFuture(
                     Refusals.ofSigned(transaction.body(), new SubmitResult.Rejected(refusal)));
         }
         NodeParts parts = parts();
         // If the node has stopped for lack of consent to contract code, its own governor's approval resumes it.
-        List<Hash> approved = supervisor.code().approvedWhileStopped(parts, transaction);
+        List<Hash> approved = context.code.approvedWhileStopped(parts, transaction);
         if (!approved.isEmpty()) {
-            return supervisor.acceptCode(approved).thenCompose(resumed -> admit(transaction, client));
+            return requests.acceptCode(approved).thenCompose(resumed -> admit(transaction, client));
         }
         long headHeight = parts.chain().head().ref().height();
-        Runnable recordLatency = supervisor.meters().finality.start();
+        Runnable recordLatency = context.meters.finality.start();
         CompletableFuture<SubmitResult> outcome = submitTo(parts, transaction, client);
         var unused = outcome.thenAccept(result -> {
             // An already final transaction completes immediately, so it is no measure of the ledger's latency.
@@ -164,12 +176,12 @@ final class LedgerNode implements Ledger {
 
     @Override
     public BlockRef head() {
-        return supervisor.served().require(parts());
+        return context.served.require(parts());
     }
 
     @Override
     public LedgerConfig config() {
-        return supervisor.served().latest(parts()).config();
+        return context.served.latest(parts()).config();
     }
 
     @Override
@@ -214,7 +226,7 @@ final class LedgerNode implements Ledger {
 
     @Override
     public <S extends LedgerService> Optional<S> service(Class<S> type) {
-        return supervisor.service(type);
+        return context.services.find(type);
     }
 
     @Override
@@ -236,7 +248,7 @@ final class LedgerNode implements Ledger {
     @Override
     public CompletableFuture<ProofResult> prove(ProofRequest request) {
         Objects.requireNonNull(request, "request");
-        return supervisor.readLatest(parts -> parts.queries().prove(request));
+        return requests.readLatest(parts -> parts.queries().prove(request));
     }
 
     @Override
@@ -262,12 +274,13 @@ final class LedgerNode implements Ledger {
     }
 
     private LightClient lightClientAt(Checkpoint trusted) {
-        return LightClient.at(trusted, supervisor.engine()::finalityVerifier).with(this::now);
+        return LightClient.at(trusted, context.config.engine()::finalityVerifier)
+                .with(this::now);
     }
 
     @Override
     public CompletableFuture<BlockRef> latestBlock() {
-        return supervisor.readLatest(
+        return requests.readLatest(
                 parts -> CompletableFuture.completedFuture(parts.chain().head().ref()));
     }
 
@@ -284,13 +297,13 @@ final class LedgerNode implements Ledger {
 
     @Override
     public CompletableFuture<BlockRef> readBarrier() {
-        if (!supervisor.engine().supportsReadBarrier()) {
+        if (!context.config.engine().supportsReadBarrier()) {
             return CompletableFuture.failedFuture(new UnsupportedOperationException("the consensus engine "
-                    + supervisor.engine().name()
+                    + context.config.engine().name()
                     + " has no read barrier; to read another client's writes, use its position token"));
         }
         // Unlike a read, it needs a node that takes part in the network.
-        return supervisor.change(parts -> parts.barriers()
+        return requests.change(parts -> parts.barriers()
                 .request()
                 .thenApply(completed -> parts.chain().head().ref()));
     }
@@ -304,17 +317,17 @@ final class LedgerNode implements Ledger {
     public CompletableFuture<Void> awaitPosition(String token) {
         PositionToken position = PositionToken.parse(token, chainId());
         return position.await(
-                () -> supervisor.read(parts -> position.cursor().check(this)), retryDelays(), ReadBarriers.TIMEOUT);
+                () -> requests.read(parts -> position.cursor().check(this)), retryDelays(), ReadBarriers.TIMEOUT);
     }
 
     @Override
     public CompletableFuture<Void> ready() {
-        return supervisor.watch().ready();
+        return healthWatch.ready();
     }
 
     @Override
     public Health health() {
-        return supervisor.health();
+        return healthReporter.health();
     }
 
     @Override
@@ -322,7 +335,7 @@ final class LedgerNode implements Ledger {
         AccountClient client = new SigningAccountClient(
                 signing,
                 lanes,
-                supervisor.retryDelays(),
+                context.retryDelays(),
                 account,
                 signers.stream().map(this::withProvider).toList(),
                 genesis().economy().map(FeePolicy::of));
@@ -330,17 +343,17 @@ final class LedgerNode implements Ledger {
     }
 
     private Signer withProvider(Signer signer) {
-        return signer instanceof PrivateKey key ? supervisor.signatures().signer(key) : signer;
+        return signer instanceof PrivateKey key ? context.config.signatures().signer(key) : signer;
     }
 
     @Override
     public void close() {
-        supervisor.close();
+        ledgerParts.close();
     }
 
     /** Returns the quotas that now apply to an account's ordinary calls. */
     CompletableFuture<List<QuotaUse>> quotasOf(AccountId account) {
-        return supervisor.readLatest(parts -> parts.queries()
+        return requests.readLatest(parts -> parts.queries()
                 .read(() -> parts.quotas()
                         .ofAccount(account, parts.chain().head(), parts.clock().now())));
     }
@@ -351,15 +364,15 @@ final class LedgerNode implements Ledger {
     }
 
     RetryDelays retryDelays() {
-        return supervisor.retryDelays();
+        return context.retryDelays();
     }
 
     /** Whether {@link #health} would report running, without the cost of computing warnings. */
     boolean isRunning() {
-        return supervisor.healthOfNode().isRunning();
+        return healthReporter.healthOfNode().isRunning();
     }
 
     PollingKeeper.Environment keeperEnvironment() {
-        return supervisor.keeperEnvironment();
+        return new PollingKeeper.Environment(context.runtime, context.callbacks, context.taskWarnings);
     }
 }

@@ -16,6 +16,7 @@ import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.chain.Backup;
+import org.tallystick.internal.diagnosis.HealthReporter;
 import org.tallystick.internal.lifecycle.StoredHead;
 import org.tallystick.internal.peers.NodePermissioning;
 import org.tallystick.internal.query.QueryService;
@@ -38,14 +39,18 @@ final class NodeAttachmentLink implements AttachmentLink, VolumeMarkerRecord {
 
     private static final Bytes MARKER_KEY = Bytes.utf8("attachments");
 
+    private final LedgerContext context;
     private final NodeSupervisor supervisor;
+    private final HealthReporter healthReporter;
     private final Ledger ledger;
     private final NodeRuntime runtime;
     private final Optional<Projection> projection;
 
-    NodeAttachmentLink(NodeSupervisor supervisor, Ledger ledger, NodeRuntime runtime, Optional<Projection> projection) {
+    NodeAttachmentLink(LedgerParts ledgerParts, Ledger ledger, NodeRuntime runtime, Optional<Projection> projection) {
         this.runtime = runtime;
-        this.supervisor = supervisor;
+        this.context = ledgerParts.context;
+        this.supervisor = ledgerParts.supervisor;
+        this.healthReporter = ledgerParts.health;
         this.ledger = ledger;
         this.projection = projection;
     }
@@ -67,7 +72,7 @@ final class NodeAttachmentLink implements AttachmentLink, VolumeMarkerRecord {
 
     @Override
     public boolean isRunning() {
-        return supervisor.healthOfNode().isRunning();
+        return healthReporter.healthOfNode().isRunning();
     }
 
     @Override
@@ -83,7 +88,7 @@ final class NodeAttachmentLink implements AttachmentLink, VolumeMarkerRecord {
 
     @Override
     public long finalTransactions() {
-        return supervisor.meters().transactions.get();
+        return context.meters.transactions.get();
     }
 
     @Override

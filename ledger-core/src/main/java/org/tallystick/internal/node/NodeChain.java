@@ -21,10 +21,16 @@ import org.tallystick.model.SignedTransaction;
 
 /** Provides the final blocks of the supervisor's current node. */
 final class NodeChain implements LedgerChain {
+    private final LedgerContext context;
     private final NodeSupervisor supervisor;
+    private final NodeRequests requests;
+    private final BlockSubscriptions subscriptions;
 
-    NodeChain(NodeSupervisor supervisor) {
-        this.supervisor = supervisor;
+    NodeChain(LedgerParts ledgerParts) {
+        this.context = ledgerParts.context;
+        this.supervisor = ledgerParts.supervisor;
+        this.requests = ledgerParts.requests;
+        this.subscriptions = ledgerParts.subscriptions;
     }
 
     @Override
@@ -45,11 +51,11 @@ final class NodeChain implements LedgerChain {
 
     @Override
     public CompletableFuture<Optional<FinalBlock>> block(Hash hash) {
-        return supervisor.read(node -> node.queries().read(() -> {
+        return requests.read(node -> node.queries().read(() -> {
             ChainReader reader = node.chain().reader();
             Optional<FinalBlock> block = reader.heightOf(hash).flatMap(reader::block);
             if (block.isEmpty()) {
-                supervisor.served().require(node);
+                context.served.require(node);
             }
             return block;
         }));
@@ -87,24 +93,24 @@ final class NodeChain implements LedgerChain {
 
     @Override
     public CompletableFuture<Optional<SignedTransaction>> transaction(Hash transactionId) {
-        return supervisor.readLatest(
+        return requests.readLatest(
                 node -> node.queries().read(() -> node.chain().reader().transaction(transactionId)));
     }
 
     @Override
     public CompletableFuture<TransactionStatus> status(Hash transactionId) {
-        return supervisor.readLatest(node -> node.queries().status(transactionId));
+        return requests.readLatest(node -> node.queries().status(transactionId));
     }
 
     @Override
     public Subscription subscribe(ChainCursor from, BlockListener listener) {
-        return supervisor.subscriptions().add(from, listener);
+        return subscriptions.add(from, listener);
     }
 
     /** A block above the stored ones may only be missing because the store is being replaced. */
     private <T> CompletableFuture<T> readAt(long height, Function<NodeParts, CompletableFuture<T>> request) {
         return height > supervisor.node().chain().head().height()
-                ? supervisor.readLatest(request)
-                : supervisor.read(request);
+                ? requests.readLatest(request)
+                : requests.read(request);
     }
 }

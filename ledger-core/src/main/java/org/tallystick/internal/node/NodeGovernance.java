@@ -36,11 +36,15 @@ import org.tallystick.proof.Checkpoint;
 /** The implementation of {@link Ledger#governance}: proposals, contract releases and recovery. Thread-safe. */
 final class NodeGovernance implements LedgerGovernance {
     private final Ledger ledger;
+    private final LedgerContext context;
     private final NodeSupervisor supervisor;
+    private final NodeRequests requests;
 
-    NodeGovernance(Ledger ledger, NodeSupervisor supervisor) {
+    NodeGovernance(Ledger ledger, LedgerParts ledgerParts) {
         this.ledger = ledger;
-        this.supervisor = supervisor;
+        this.context = ledgerParts.context;
+        this.supervisor = ledgerParts.supervisor;
+        this.requests = ledgerParts.requests;
     }
 
     @Override
@@ -48,7 +52,7 @@ final class NodeGovernance implements LedgerGovernance {
         if (epoch < 0) {
             throw new IllegalArgumentException("epoch must not be negative: " + epoch);
         }
-        return supervisor.read(
+        return requests.read(
                 parts -> parts.queries().read(() -> parts.evidence().config(epoch)));
     }
 
@@ -59,17 +63,17 @@ final class NodeGovernance implements LedgerGovernance {
 
     @Override
     public CompletableFuture<RecoveryResult> recover(RecoveryCertificate certificate) {
-        return supervisor.change(parts -> parts.recovery().recover(certificate));
+        return requests.change(parts -> parts.recovery().recover(certificate));
     }
 
     @Override
     public void acceptRecovery(Hash id) {
-        supervisor.recoveries().accept(id);
+        context.recoveries.accept(id);
     }
 
     @Override
     public Checkpoint checkpoint() {
-        ServedHead.Position head = supervisor.served().latest(supervisor.node());
+        ServedHead.Position head = context.served.latest(supervisor.node());
         Instant time = head.block().timestamp();
         return new Checkpoint(
                 ledger.chainId(),
@@ -81,7 +85,7 @@ final class NodeGovernance implements LedgerGovernance {
 
     @Override
     public CompletableFuture<Optional<GovernanceStatus>> status() {
-        return supervisor.readLatest(parts -> parts.queries().governance());
+        return requests.readLatest(parts -> parts.queries().governance());
     }
 
     @Override
@@ -107,7 +111,7 @@ final class NodeGovernance implements LedgerGovernance {
             throw new IllegalStateException("contracts cannot be released on a ledger without governors");
         }
         List<ContractCode> together = List.copyOf(code);
-        return supervisor.read(parts -> parts.queries().review(together, locale));
+        return requests.read(parts -> parts.queries().review(together, locale));
     }
 
     private CompletableFuture<Void> requireReleasable(List<ContractCode> code) {
@@ -159,22 +163,22 @@ final class NodeGovernance implements LedgerGovernance {
     @Override
     public CompletableFuture<Optional<ContractCode>> code(Hash hash) {
         Objects.requireNonNull(hash, "hash");
-        return supervisor.read(parts -> parts.queries().code(hash));
+        return requests.read(parts -> parts.queries().code(hash));
     }
 
     @Override
     public Optional<AccountId> ownGovernor() {
-        return supervisor.consent().governor();
+        return context.code.consent().governor();
     }
 
     @Override
     public CompletableFuture<Void> acceptCode(Hash hash) {
-        return supervisor.acceptCode(List.of(Objects.requireNonNull(hash, "hash")));
+        return requests.acceptCode(List.of(Objects.requireNonNull(hash, "hash")));
     }
 
     @Override
     public CompletableFuture<Preview> preview(Proposal proposal, Locale locale) {
-        return supervisor.read(parts -> parts.queries().preview(proposal, ledger.now(), locale));
+        return requests.read(parts -> parts.queries().preview(proposal, ledger.now(), locale));
     }
 
     @Override
@@ -183,8 +187,7 @@ final class NodeGovernance implements LedgerGovernance {
             throw new IllegalArgumentException("the preview does not belong to proposal " + open.id());
         }
         // Uses the same timestamp as before, so that only state changes affect the result.
-        return supervisor
-                .read(parts -> parts.queries().preview(open.proposal(), seen.time(), seen.language()))
+        return requests.read(parts -> parts.queries().preview(open.proposal(), seen.time(), seen.language()))
                 .thenApply(present -> present.since(seen))
                 .thenCompose(difference ->
                         difference.isEmpty() || !ledger.genesis().lists(RegistryContract.ID)

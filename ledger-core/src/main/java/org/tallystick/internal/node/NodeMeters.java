@@ -102,7 +102,7 @@ final class NodeMeters {
                 health,
                 head.ref(),
                 validators.epoch(),
-                node.health().driver().status().view(),
+                node.driver().status().view(),
                 transactions.get(),
                 signatures.made(),
                 signatures.verified(),

@@ -18,6 +18,7 @@ import org.tallystick.api.RepairReport;
 import org.tallystick.api.Retention;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.diagnosis.Diagnostician;
+import org.tallystick.internal.diagnosis.HealthReporter;
 import org.tallystick.internal.tenant.TenantMemory;
 import org.tallystick.proof.ForkEvidence;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -27,81 +28,87 @@ import org.tallystick.support.TaskWarnings;
 /** The implementation of {@link Ledger#operations}: metrics, peers, backup and repair. Thread-safe. */
 final class NodeOperations implements LedgerOperations {
     private final Ledger ledger;
+    private final LedgerParts ledgerParts;
+    private final LedgerContext context;
     private final NodeSupervisor supervisor;
+    private final NodeRequests requests;
+    private final HealthReporter healthReporter;
 
-    NodeOperations(Ledger ledger, NodeSupervisor supervisor) {
+    NodeOperations(Ledger ledger, LedgerParts ledgerParts) {
         this.ledger = ledger;
-        this.supervisor = supervisor;
+        this.ledgerParts = ledgerParts;
+        this.context = ledgerParts.context;
+        this.supervisor = ledgerParts.supervisor;
+        this.requests = ledgerParts.requests;
+        this.healthReporter = ledgerParts.health;
     }
 
     @Override
     public void activate() {
-        if (supervisor.standby().isOn()) {
-            supervisor.leaveStandby();
+        if (context.standby.isOn()) {
+            ledgerParts.leaveStandby();
         }
     }
 
     @Override
     public Metrics metrics() {
-        List<Metrics.Series> series = new ArrayList<>(supervisor.serviceMetrics());
+        List<Metrics.Series> series = new ArrayList<>(ServiceSeries.of(context.services));
 
-        supervisor.runtimes().tenant().map(TenantMemory::metrics).ifPresent(series::addAll);
-        Diagnostician diagnosis = supervisor.diagnose();
-        return supervisor
-                .meters()
-                .read(
-                        supervisor.node(),
-                        ledger,
-                        supervisor.engine(),
-                        diagnosis,
-                        supervisor.healthFrom(diagnosis),
-                        List.copyOf(series));
+        context.config.runtime().tenant().map(TenantMemory::metrics).ifPresent(series::addAll);
+        Diagnostician diagnosis = healthReporter.diagnose();
+        return context.meters.read(
+                supervisor.node(),
+                ledger,
+                context.config.engine(),
+                diagnosis,
+                healthReporter.healthFrom(diagnosis),
+                List.copyOf(series));
     }
 
     @Override
     public CompletableFuture<BlockRef> backup(Path file) {
-        return supervisor.read(parts -> parts.backups().write(file));
+        return requests.read(parts -> parts.backups().write(file));
     }
 
     @Override
     public Optional<ForkEvidence> forkEvidence() {
-        return supervisor.node().health().forkDetector().evidence();
+        return supervisor.node().forkDetector().evidence();
     }
 
     @Override
     public CompletableFuture<Void> acknowledgeFork() {
-        return supervisor.change(parts -> parts.health().forkDetector().acknowledge());
+        return requests.change(parts -> parts.forkDetector().acknowledge());
     }
 
     @Override
     public CompletableFuture<List<DivergenceEvidence>> divergenceEvidence() {
-        return supervisor.read(parts -> parts.queries().read(parts.divergences()::evidence));
+        return requests.read(parts -> parts.queries().read(parts.divergences()::evidence));
     }
 
     @Override
     public CompletableFuture<Void> acknowledgeDivergence(long height) {
-        return supervisor.change(parts -> CompletableFuture.runAsync(
+        return requests.change(parts -> CompletableFuture.runAsync(
                 () -> parts.divergences().acknowledge(height), parts.runtime().parallel()));
     }
 
     @Override
     public CompletableFuture<RepairReport> repair() {
-        return supervisor.change(parts -> parts.repairer().repair());
+        return requests.change(parts -> parts.repairer().repair());
     }
 
     @Override
     public CompletableFuture<Void> rebuildHistory() {
-        return supervisor.change(parts -> parts.historyRebuilder().rebuild());
+        return requests.change(parts -> parts.historyRebuilder().rebuild());
     }
 
     @Override
     public CompletableFuture<PruneResult> prune() {
-        return prune(supervisor.retention());
+        return prune(context.retention);
     }
 
     @Override
     public CompletableFuture<PruneResult> prune(Retention retention) {
-        return supervisor.prune(Objects.requireNonNull(retention, "retention"));
+        return ledgerParts.pruning.prune(Objects.requireNonNull(retention, "retention"));
     }
 
     @Override
@@ -117,7 +124,12 @@ final class NodeOperations implements LedgerOperations {
 
     @Override
     public boolean releaseConsumer(String name) {
-        return supervisor.releaseConsumer(name);
+        NodeParts node = supervisor.node();
+        if (context.projection.isNamed(name)) {
+            context.projection.acknowledgeGaps(node);
+            return true;
+        }
+        return node.chain().consumers().release(name, node.repairer().unavailable());
     }
 
     @Override
@@ -134,11 +146,11 @@ final class NodeOperations implements LedgerOperations {
     public NodeRuntime newRuntime(String name, Duration drain) {
         Objects.requireNonNull(name, "name");
         Objects.requireNonNull(drain, "drain");
-        return supervisor.logScope().call(() -> supervisor.runtimes().forService(name, drain, taskWarnings()));
+        return context.logScope.call(() -> context.config.runtime().forService(name, drain, taskWarnings()));
     }
 
     @Override
     public TaskWarnings taskWarnings() {
-        return supervisor.taskWarnings();
+        return context.taskWarnings;
     }
 }

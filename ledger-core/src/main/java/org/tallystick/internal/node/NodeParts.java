@@ -1,21 +1,22 @@
 package org.tallystick.internal.node;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.FinalBlock;
-import org.tallystick.api.Health.Finding;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.block.BlockProcessor;
 import org.tallystick.internal.block.GovernanceRecovery;
 import org.tallystick.internal.chain.DivergenceStore;
 import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.diagnosis.DiagnosisCollector;
+import org.tallystick.internal.diagnosis.HealthMonitor;
+import org.tallystick.internal.engine.ConsensusDriver;
 import org.tallystick.internal.engine.EvidencePool;
+import org.tallystick.internal.engine.ForkDetector;
 import org.tallystick.internal.engine.ReadBarriers;
 import org.tallystick.internal.execution.ContractResolver;
-import org.tallystick.internal.health.QuotaFindings;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.mempool.Mempool;
@@ -31,6 +32,7 @@ import org.tallystick.internal.quota.QuotaResolver;
 import org.tallystick.internal.repair.BackupService;
 import org.tallystick.internal.repair.PruningTask;
 import org.tallystick.internal.repair.StoreRepairer;
+import org.tallystick.internal.sync.ChainSynchronizer;
 import org.tallystick.internal.tenant.TenantMemory;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.NodeId;
@@ -38,7 +40,6 @@ import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.LedgerStore;
-import org.tallystick.spi.storage.StorageException;
 
 /** The components of a running node, with periodic maintenance and an orderly shutdown. */
 record NodeParts(
@@ -60,7 +61,11 @@ record NodeParts(
         QueryService queries,
         BackupService backups,
         HistoryRebuilder historyRebuilder,
+        ConsensusDriver driver,
+        ChainSynchronizer synchronizer,
+        ForkDetector forkDetector,
         HealthMonitor health,
+        DiagnosisCollector diagnosis,
         PeerNetwork peerNetwork,
         NodePermissioning permissioning,
         EvidencePool evidence,
@@ -83,21 +88,8 @@ record NodeParts(
         return new QuotaResolver(coordinator.payers());
     }
 
-    /** Uses the current time, since quotas also refill while there are no blocks. */
-    List<Finding> quotaFindings() {
-        try {
-            Instant now = Instant.ofEpochMilli(clock.now());
-            return QuotaFindings.of(quotas().ofOrganisations(chain.head()).stream()
-                    .map(use -> use.refilledAt(now))
-                    .toList());
-        } catch (StorageException e) {
-            return List.of(); // another finding reports the cause
-        }
-    }
-
     TenantMemory.Components memoryUsers() {
-        return new TenantMemory.Components(
-                chain, mempool, admission, peerNetwork, health.driver(), health.synchronizer());
+        return new TenantMemory.Components(chain, mempool, admission, peerNetwork, driver, synchronizer);
     }
 
     /** Releases the caches of a node that has stopped. */

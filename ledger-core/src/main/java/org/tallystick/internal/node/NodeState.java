@@ -47,12 +47,16 @@ import org.tallystick.spi.storage.StorageException;
 
 /** Provides the state of the supervisor's current node. */
 final class NodeState implements LedgerState {
+    private final LedgerContext context;
     private final NodeSupervisor supervisor;
+    private final NodeRequests requests;
     private final LedgerSchemas schemas;
     private final AccountRemovals removals = new AccountRemovals(new RemovalHistory(this::history));
 
-    NodeState(NodeSupervisor supervisor, Genesis genesis) {
-        this.supervisor = supervisor;
+    NodeState(LedgerParts ledgerParts, Genesis genesis) {
+        this.context = ledgerParts.context;
+        this.supervisor = ledgerParts.supervisor;
+        this.requests = ledgerParts.requests;
         this.schemas = new LedgerSchemas(genesis);
     }
 
@@ -72,7 +76,7 @@ final class NodeState implements LedgerState {
     }
 
     private <T> CompletableFuture<T> read(Function<StateReads, T> reader) {
-        return supervisor.readLatest(node -> node.queries().read(() -> {
+        return requests.readLatest(node -> node.queries().read(() -> {
             try (ChainView view = node.chain().view()) {
                 return reader.apply(view::state);
             }
@@ -82,13 +86,13 @@ final class NodeState implements LedgerState {
     @Override
     public StateScan scan() {
         NodeParts node = supervisor.node();
-        supervisor.served().require(node);
+        context.served.require(node);
         return new ViewScan(node.chain().view());
     }
 
     @Override
     public Optional<List<BlockChanges>> changes(long from, int max) {
-        return supervisor.recent().from(from, max);
+        return context.recent.from(from, max);
     }
 
     @Override
@@ -96,7 +100,7 @@ final class NodeState implements LedgerState {
         return new StateQueries(
                 this,
                 (contract, request) ->
-                        supervisor.readLatest(node -> node.queries().query(Optional.of(reader), contract, request)));
+                        requests.readLatest(node -> node.queries().query(Optional.of(reader), contract, request)));
     }
 
     @Override
@@ -104,12 +108,12 @@ final class NodeState implements LedgerState {
         Heights.require(height);
         return new StateQueries(
                 this,
-                (contract, request) -> supervisor.read(node -> node.queries().query(contract, request, height)));
+                (contract, request) -> requests.read(node -> node.queries().query(contract, request, height)));
     }
 
     @Override
     public CompletableFuture<Optional<AccountRecord>> keys(AccountId account) {
-        return supervisor.readLatest(
+        return requests.readLatest(
                 node -> node.queries().read(() -> node.queries().keysOf(account)));
     }
 
@@ -132,7 +136,7 @@ final class NodeState implements LedgerState {
     @Override
     public CompletableFuture<Boolean> hasSeen(AccountId account) {
         Objects.requireNonNull(account, "account");
-        return supervisor.readLatest(node -> node.queries().read(() -> {
+        return requests.readLatest(node -> node.queries().read(() -> {
             try (ChainView view = node.chain().view()) {
                 return AccountSearch.hasSeen(
                         view, schemas.of(node.chain()).decoders().values(), account);
@@ -148,7 +152,7 @@ final class NodeState implements LedgerState {
     private <T> T readInline(Function<QueryService, T> request) {
         NodeParts node = supervisor.node();
         return node.reads().callInline(() -> {
-            supervisor.served().require(node);
+            context.served.require(node);
             return request.apply(node.queries());
         });
     }
@@ -156,13 +160,12 @@ final class NodeState implements LedgerState {
     @Override
     public ContractCodec codec(Class<?> type) {
         return schemas.of(supervisor.node().chain())
-                .requireCompatible(supervisor.code().clientCodecs().codec(type));
+                .requireCompatible(context.code.clientCodecs().codec(type));
     }
 
     @Override
     public Optional<ContractCodec> codec(ContractId contract) {
-        return supervisor
-                .code()
+        return context.code
                 .clientCodecs()
                 .codec(contract)
                 .filter(own ->
@@ -171,7 +174,7 @@ final class NodeState implements LedgerState {
 
     @Override
     public CompletableFuture<QueryResult> query(ContractId contract, Bytes request) {
-        return supervisor.readLatest(node -> node.queries().query(Optional.empty(), contract, request));
+        return requests.readLatest(node -> node.queries().query(Optional.empty(), contract, request));
     }
 
     @Override
@@ -187,12 +190,12 @@ final class NodeState implements LedgerState {
     @Override
     public CompletableFuture<StateResult> value(String namespace, Bytes key, long height) {
         Heights.require(height);
-        return supervisor.read(node -> node.queries().value(new StateKey(namespace, key), height));
+        return requests.read(node -> node.queries().value(new StateKey(namespace, key), height));
     }
 
     /** See {@link org.tallystick.api.LedgerClient#history(HistoryQuery)}. */
     <V> CompletableFuture<KeyHistory<V>> history(HistoryQuery<V> query) {
-        return supervisor.readLatest(node -> node.queries()
+        return requests.readLatest(node -> node.queries()
                 .history(() -> keyOf(query, node), query.after(), query.limit())
                 .thenApply(query::decode));
     }
@@ -200,7 +203,7 @@ final class NodeState implements LedgerState {
     /** See {@link org.tallystick.api.LedgerClient#valueAsOf(HistoryQuery, AsOf)}. */
     <V> CompletableFuture<Optional<V>> valueAsOf(HistoryQuery<V> query, AsOf asOf) {
         Objects.requireNonNull(asOf, "asOf");
-        return supervisor.read(node -> node.queries()
+        return requests.read(node -> node.queries()
                 .valueAsOf(() -> keyOf(query, node), asOf)
                 .thenApply(found -> found.map(value -> query.decode(value, asOf))));
     }
@@ -212,7 +215,7 @@ final class NodeState implements LedgerState {
 
     @Override
     public CompletableFuture<Long> nextSequence(AccountId account, int lane) {
-        return supervisor.read(node -> node.queries().nextSequence(account, lane));
+        return requests.read(node -> node.queries().nextSequence(account, lane));
     }
 
     @Override
@@ -223,7 +226,7 @@ final class NodeState implements LedgerState {
     @Override
     public CompletableFuture<Optional<Fee.Quote>> quoteAs(
             AccountId reader, AccountId sender, ContractId contract, Bytes call) {
-        return supervisor.read(node -> node.queries()
+        return requests.read(node -> node.queries()
                 .quote(reader, sender, contract, call, node.clock().now()));
     }
 

@@ -2,6 +2,7 @@ package org.tallystick.internal.node;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.tallystick.api.Health;
 import org.tallystick.api.Health.Cause;
 import org.tallystick.api.Health.State;
@@ -28,6 +29,7 @@ final class OutOfMemoryHandler implements HeapMonitor.Listener {
             State.FAILED, Findings.of(Cause.OUT_OF_MEMORY, "The heap was full, and the node could not be reopened.")));
 
     private final NodeSupervisor supervisor;
+    private final Consumer<Health> onFailed;
     private volatile boolean isHeapFull;
     private volatile boolean wasHeapFull;
     private volatile boolean hasLostTask;
@@ -36,8 +38,10 @@ final class OutOfMemoryHandler implements HeapMonitor.Listener {
     private long stoppedAtNanos;
     private boolean hasClearedCaches;
 
-    OutOfMemoryHandler(NodeSupervisor supervisor) {
+    /** @param onFailed called with every sample once the ledger has failed permanently */
+    OutOfMemoryHandler(NodeSupervisor supervisor, Consumer<Health> onFailed) {
         this.supervisor = supervisor;
+        this.onFailed = onFailed;
         // A node reports its failure to its peers, and could then no longer initialise these classes.
         var unused = STOPPED.flatMap(Health::reason).flatMap(NodeCondition::of);
     }
@@ -87,7 +91,7 @@ final class OutOfMemoryHandler implements HeapMonitor.Listener {
             hasClearedCaches = true;
         }
         if (hasFailed) {
-            supervisor.onFailedForMemory(FAILED.orElseThrow());
+            onFailed.accept(FAILED.orElseThrow());
         }
     }
 

@@ -12,6 +12,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.block.DisputeResolver;
 import org.tallystick.internal.chain.BlockTree;
 import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.diagnosis.HealthMonitor;
 import org.tallystick.internal.engine.CompactReceiver;
 import org.tallystick.internal.engine.CompactSender;
 import org.tallystick.internal.engine.ConsensusDriver;
@@ -41,6 +42,7 @@ final class PeerMessageRouter implements NetworkListener {
 
     private final NodeId self;
     private final NodeLifecycle lifecycle;
+    private final FinalChain chain;
     private final BlockTree tree;
     private final Mempool mempool;
     private final ConsensusDriver driver;
@@ -74,6 +76,7 @@ final class PeerMessageRouter implements NetworkListener {
             BlockFetcher fetcher,
             PeerNetwork peerNetwork,
             EvidencePool evidence,
+            ForkDetector forkDetector,
             HealthMonitor health,
             DisputeResolver disputes,
             CompactSender compactor,
@@ -85,6 +88,7 @@ final class PeerMessageRouter implements NetworkListener {
         this.attachments = attachments;
         this.onLost = onLost;
         this.lifecycle = lifecycle;
+        this.chain = chain;
         this.tree = tree;
         this.mempool = mempool;
         this.driver = driver;
@@ -96,7 +100,7 @@ final class PeerMessageRouter implements NetworkListener {
         this.peerNetwork = peerNetwork;
         this.evidence = evidence;
         this.health = health;
-        this.forkDetector = health.forkDetector();
+        this.forkDetector = forkDetector;
         this.disputes = disputes;
         CompactReceiver receiver = new CompactReceiver(
                 mempool,
@@ -163,8 +167,7 @@ final class PeerMessageRouter implements NetworkListener {
         server.disconnected(peer);
         evidence.disconnected(peer);
         forkDetector.disconnected(peer);
-        health.reports()
-                .onDisconnected(peer, health.chain().head().epochInfo().config().validators());
+        health.reports().onDisconnected(peer, chain.head().epochInfo().config().validators());
         onLost.accept(peer);
     }
 
@@ -188,7 +191,7 @@ final class PeerMessageRouter implements NetworkListener {
             }
             case ATTACHMENT -> attachments.accept(from, payload);
             case STATUS -> {
-                health.reports().onStatus(from, health.chain().head().height());
+                health.reports().onStatus(from, chain.head().height());
                 synchronizer.status(from, payload, forkDetector::compare);
             }
             case REPORT -> health.reports().onReport(from, payload);

@@ -3,7 +3,6 @@ package org.tallystick.internal.node;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.PruneResult;
@@ -19,25 +18,29 @@ import org.tallystick.spi.storage.StorageException;
  * offline and reopened. Thread-safe.
  */
 final class PruningCoordinator {
+    private final LedgerContext context;
     private final NodeSupervisor supervisor;
     private final Storage storage;
-    private final Executor supervisorThread;
     private final AtomicBoolean busy = new AtomicBoolean();
 
-    PruningCoordinator(NodeSupervisor supervisor, Storage storage, Executor supervisorThread) {
+    PruningCoordinator(LedgerContext context, NodeSupervisor supervisor) {
+        this.context = context;
         this.supervisor = supervisor;
-        this.storage = storage;
-        this.supervisorThread = supervisorThread;
+        this.storage = context.config.storage();
     }
 
     CompletableFuture<PruneResult> prune(Retention retention) {
-        if (supervisor.standby().isOn()) {
+        return context.delayDispatcher.submit(() -> startIfIdle(retention));
+    }
+
+    private CompletableFuture<PruneResult> startIfIdle(Retention retention) {
+        if (context.standby.isOn()) {
             return CompletableFuture.failedFuture(new LedgerException(Standby.MESSAGE));
         } else if (busy.getAndSet(true)) {
             return CompletableFuture.failedFuture(new LedgerBusyException("the store is already being pruned"));
         }
         CompletableFuture<PruneResult> result = new CompletableFuture<>();
-        var unused = CompletableFuture.supplyAsync(() -> start(retention), supervisorThread)
+        var unused = CompletableFuture.supplyAsync(() -> start(retention), context.supervisorThread)
                 .thenCompose(started -> started)
                 .whenComplete((pruned, failure) -> {
                     busy.set(false);
@@ -57,10 +60,10 @@ final class PruningCoordinator {
         }
         Optional<Long> before = sizeOf(node);
         CompletableFuture<PruneResult> result = supervisor.isRestartPending() || !OfflinePruner.isWritable(storage)
-                ? CompletableFuture.completedFuture(supervisor.pruneOffline(retention))
+                ? CompletableFuture.completedFuture(pruneOffline(retention))
                 : node.pruning()
                         .prune(retention)
-                        .handleAsync((online, failure) -> finish(retention, online, failure), supervisorThread);
+                        .handleAsync((online, failure) -> finish(retention, online, failure), context.supervisorThread);
         return result.thenApply(pruned -> new PruneResult(
                 before.orElse(pruned.bytesBefore()), pruned.bytesAfter(), pruned.firstRetained(), pruned.obstacle()));
     }
@@ -69,12 +72,26 @@ final class PruningCoordinator {
     private PruneResult finish(Retention retention, PruneResult online, Throwable failure) {
         if (failure == null) {
             boolean lacksSpace = online.obstacle().equals(Optional.of(Obstacle.DISK_SPACE));
-            return lacksSpace ? supervisor.pruneOffline(retention) : online;
+            return lacksSpace ? pruneOffline(retention) : online;
         } else if (supervisor.isRestartPending()
                 || (unwrap(failure) instanceof StorageException e && e.kind() == StorageException.Kind.IO)) {
-            return supervisor.pruneOffline(retention);
+            return pruneOffline(retention);
         }
         throw new CompletionException(unwrap(failure));
+    }
+
+    /** Closes the node, prunes its store, and reopens it. Runs on the supervisor thread. */
+    private PruneResult pruneOffline(Retention retention) {
+        return supervisor.callExclusively(() -> {
+            if (!supervisor.canRestart()) {
+                throw new LedgerException("the node cannot reopen its store; stop it, and prune the store offline");
+            } else if (!supervisor.isRestarting() && supervisor.node().backups().isBusy()) {
+                throw new LedgerBusyException("a backup is in progress; prune when it has finished");
+            }
+            return supervisor.callWithoutNode(
+                    "the store is closed while it is being pruned",
+                    () -> OfflinePruner.prune(storage, context.config.genesis(), retention, context::isClosing));
+        });
     }
 
     /** Returns empty if the store is closed, between two attempts to restart. */

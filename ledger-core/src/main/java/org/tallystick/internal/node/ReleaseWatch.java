@@ -28,6 +28,7 @@ import org.tallystick.contract.registry.Versions;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.diagnosis.HealthMonitor;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.MissingVersion;
@@ -46,7 +47,7 @@ import org.tallystick.support.ThrottledLogger;
  * Background task for pending releases: preloads their code, reports those that this node will not run, and on a validator
  * announces the others and ends their grace periods. Also unloads code that is no longer needed.
  */
-final class ReleaseWatch {
+final class ReleaseWatch implements HealthMonitor.Releases {
     private static final ThrottledLogger LOG = ThrottledLogger.of(ReleaseWatch.class);
     private static final long SAMPLE_MS = 60_000;
     private static final long RETRY_MS = 2_000;
@@ -90,7 +91,8 @@ final class ReleaseWatch {
         this.newer = older;
     }
 
-    List<MissingVersion> missingVersions() {
+    @Override
+    public List<MissingVersion> missingVersions() {
         BlockState head = chain.head();
         Map<Release, Optional<MissingVersion>> known = verdicts;
         return head.versions().coming().stream()
@@ -105,8 +107,8 @@ final class ReleaseWatch {
                 .toList();
     }
 
-    /** Returns a finding for each pending release that some validator has not announced. */
-    List<Finding> pendingReleases() {
+    @Override
+    public List<Finding> pendingReleases() {
         BlockState head = chain.head();
         List<Finding> warnings = new ArrayList<>();
         progressByRelease.forEach((release, progress) -> {
@@ -155,8 +157,8 @@ final class ReleaseWatch {
         return Optional.of(Duration.ofMillis(count * unit));
     }
 
-    /** Called twice per second, and when the versions have changed. Never blocks. */
-    void round(BooleanSupplier isSynced) {
+    @Override
+    public void round(BooleanSupplier isSynced) {
         BlockState head = chain.head();
         long now = clock.monotonicMillis();
         if (now - newer.millis() > SAMPLE_MS) {

@@ -71,7 +71,7 @@ final class SnapshotFallback {
                 .flatMap(failure -> failure.detail("code"))
                 .isPresent();
         return head.header().timestamp() < openedAt
-                && stopped.health().synchronizer().target() > head.height()
+                && stopped.synchronizer().target() > head.height()
                 && (!executesAll || (lacksCode && head.height() != triedAtHeight));
     }
 }

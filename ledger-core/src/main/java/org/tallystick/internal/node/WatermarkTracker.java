@@ -5,6 +5,7 @@ import java.util.random.RandomGenerator;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.chain.RecoveryBlock;
+import org.tallystick.internal.diagnosis.HealthMonitor;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
@@ -14,7 +15,7 @@ import org.tallystick.spi.storage.WatermarkStore;
 import org.tallystick.support.ThrottledLogger;
 
 /** The signing watermark of a running node. Thread-safe. */
-final class WatermarkTracker {
+final class WatermarkTracker implements HealthMonitor.Watermark {
     private static final ThrottledLogger LOG = ThrottledLogger.of(WatermarkTracker.class);
     private static final int CODE_LENGTH = 12;
 
@@ -79,7 +80,8 @@ final class WatermarkTracker {
     }
 
     /** Returns the code that declares the history up to exactly this watermark lost, once and on this node only. */
-    String lossCode() {
+    @Override
+    public String lossCode() {
         SigningWatermark current = watermark;
         CanonicalWriter content = new CanonicalWriter(128)
                 .hash(chainId)
@@ -96,7 +98,8 @@ final class WatermarkTracker {
      *
      * @param isSettled whether no peer can change the remedy, so that it is logged at once
      */
-    synchronized void logSuspension(Optional<String> current, boolean isSettled) {
+    @Override
+    public synchronized void logSuspension(Optional<String> current, boolean isSettled) {
         suspensionRounds = current.equals(suspension) ? Math.min(STABLE_ROUNDS, suspensionRounds + 1) : 0;
         suspension = current;
         if (current.isPresent()

@@ -1,2 +1,2 @@
-/** The node life cycle: wires, starts and stops the components, and reports health. */
+/** The node life cycle: wires, starts, restarts and stops the components. */
 package org.tallystick.internal.node;

@@ -17,7 +17,7 @@ import org.tallystick.api.Retention;
 import org.tallystick.api.StoreReport;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.api.bootstrap.LedgerStores;
-import org.tallystick.internal.node.NodeSupervisor;
+import org.tallystick.internal.node.LedgerOpener;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
@@ -52,7 +52,7 @@ final class BulkyLedger {
 
     /** Opens a node that restarts after a disk failure. */
     Ledger open(Storage storage, Retention retention, LedgerService... services) {
-        return NodeSupervisor.open(
+        return LedgerOpener.open(
                 solo.storage(storage).config(),
                 retention,
                 List.of(),

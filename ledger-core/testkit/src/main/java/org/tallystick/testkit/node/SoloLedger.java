@@ -15,8 +15,8 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.internal.node.CodePolicy;
+import org.tallystick.internal.node.LedgerOpener;
 import org.tallystick.internal.node.NodeConfig;
-import org.tallystick.internal.node.NodeSupervisor;
 import org.tallystick.internal.runtime.RuntimeFactory;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.internal.sync.SyncLimits;
@@ -214,7 +214,7 @@ public final class SoloLedger {
 
     /** Opens such a node, optionally as an attachment custodian. */
     public static Ledger open(NodeConfig config, Retention retention, Optional<CustodianSetup> custodian) {
-        return NodeSupervisor.open(
+        return LedgerOpener.open(
                 config,
                 retention,
                 List.of(),
@@ -228,7 +228,7 @@ public final class SoloLedger {
 
     /** Opens it as a node that resumes automatically after a disk failure. */
     public Ledger openWithAutoRecovery() {
-        return NodeSupervisor.open(
+        return LedgerOpener.open(
                 config(),
                 Retention.ARCHIVE,
                 onStoreCorruption,

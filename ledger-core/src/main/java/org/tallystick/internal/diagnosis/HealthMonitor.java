@@ -1,4 +1,4 @@
-package org.tallystick.internal.node;
+package org.tallystick.internal.diagnosis;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.tallystick.api.BlockRange;
@@ -21,9 +22,6 @@ import org.tallystick.internal.block.BlockProcessor;
 import org.tallystick.internal.block.DivergedResults;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.RecoveryConsent;
-import org.tallystick.internal.diagnosis.NodeCondition;
-import org.tallystick.internal.diagnosis.NodeReport;
-import org.tallystick.internal.diagnosis.ReportExchange;
 import org.tallystick.internal.engine.ConsensusDriver;
 import org.tallystick.internal.engine.ForkDetector;
 import org.tallystick.internal.execution.BlockState;
@@ -51,7 +49,28 @@ import org.tallystick.support.TaskWarnings;
  * Derives a node's health from its components, and sends its status and report to peers. The findings about peers are
  * added by {@link DiagnosisCollector}. Thread-safe; never blocks.
  */
-final class HealthMonitor {
+public final class HealthMonitor {
+    /** What the monitor needs of the task that follows pending releases. No method blocks. */
+    public interface Releases {
+        /** Returns the pending versions that this node will not run. */
+        List<MissingVersion> missingVersions();
+
+        /** Returns a finding for each pending release that some validator has not announced. */
+        List<Finding> pendingReleases();
+
+        /** Called twice per second, and when the versions have changed. */
+        void round(BooleanSupplier isSynced);
+    }
+
+    /** What the monitor needs of this validator's signing watermark. No method blocks. */
+    public interface Watermark {
+        /** Returns the code with which the operator declares a loss. */
+        String lossCode();
+
+        /** Called in every round, with the reason why this validator does not vote. */
+        void logSuspension(Optional<String> current, boolean isSettled);
+    }
+
     private static final long ROUND_MS = 500;
 
     /** Clock skew is rounded to this step, so that jitter does not change the health status. */
@@ -69,7 +88,7 @@ final class HealthMonitor {
     private final NodeId self;
     private final ConsensusEngine engine;
     private final ConsensusDriver driver;
-    private final WatermarkTracker watermarkTracker;
+    private final Watermark watermark;
     private final FinalChain chain;
     private final ChainSynchronizer synchronizer;
     private final BlockProcessor processor;
@@ -78,7 +97,7 @@ final class HealthMonitor {
     private final StoreCorruptionTracker corruption;
     private final RecoveryConsent recoveries;
     private final ForkDetector forkDetector;
-    private final ReleaseWatch releases;
+    private final Releases releases;
     private final ReportExchange reports;
     private final ChainProgress blocks;
     private final TaskWarnings taskWarnings = new TaskWarnings();
@@ -86,12 +105,12 @@ final class HealthMonitor {
     private volatile List<Finding> stakeFindings = List.of();
     private volatile Optional<NodeCondition> healthCondition = Optional.empty(); // as of the last round
 
-    HealthMonitor(
+    public HealthMonitor(
             NodeLifecycle lifecycle,
             NodeId self,
             ConsensusEngine engine,
             ConsensusDriver driver,
-            WatermarkTracker watermarkTracker,
+            Watermark watermark,
             FinalChain chain,
             ChainSynchronizer synchronizer,
             BlockProcessor processor,
@@ -100,13 +119,13 @@ final class HealthMonitor {
             StoreCorruptionTracker corruption,
             RecoveryConsent recoveries,
             ForkDetector forkDetector,
-            ReleaseWatch releases,
+            Releases releases,
             ReportExchange reports) {
         this.lifecycle = lifecycle;
         this.self = self;
         this.engine = engine;
         this.driver = driver;
-        this.watermarkTracker = watermarkTracker;
+        this.watermark = watermark;
         this.chain = chain;
         this.synchronizer = synchronizer;
         this.processor = processor;
@@ -120,33 +139,17 @@ final class HealthMonitor {
         this.blocks = new ChainProgress(chain.head().height());
     }
 
-    ConsensusDriver driver() {
-        return driver;
-    }
-
-    ChainSynchronizer synchronizer() {
-        return synchronizer;
-    }
-
-    ForkDetector forkDetector() {
-        return forkDetector;
-    }
-
-    ReportExchange reports() {
+    public ReportExchange reports() {
         return reports;
     }
 
-    FinalChain chain() {
-        return chain;
-    }
-
     /** Returns the warnings of background tasks that end with this node, not with its supervisor. */
-    TaskWarnings taskWarnings() {
+    public TaskWarnings taskWarnings() {
         return taskWarnings;
     }
 
     /** Replaces the findings about this validator's stake. */
-    void setStakeFindings(List<Finding> findings) {
+    public void setStakeFindings(List<Finding> findings) {
         stakeFindings = findings;
     }
 
@@ -154,7 +157,7 @@ final class HealthMonitor {
      * Called twice per second, and rarely while the ledger is idle. Sends status changes to peers, and a validator's heartbeat
      * every second. An idle node reports that once, and then stops sending.
      */
-    void round(boolean isIdle) {
+    public void round(boolean isIdle) {
         long round = synchronizer.liveness().nextRound();
         EngineStatus now = driver.status();
         blocks.round(chain.head().height(), now.waiting() || isStuck(), now.role() == Role.CONFIRMING, isIdle);
@@ -175,12 +178,12 @@ final class HealthMonitor {
     }
 
     /** Reports this node's condition to a new peer. */
-    void sendFirstReport(NodeId peer) {
+    public void sendFirstReport(NodeId peer) {
         reports.sendFirst(peer, ownState());
     }
 
     /** Reports this node's condition at once, before it leaves the network after a failure. */
-    void sendReports() {
+    public void sendReports() {
         reports.sendChanges(ownState());
     }
 
@@ -264,12 +267,12 @@ final class HealthMonitor {
     }
 
     /** Returns the cause and the remedy while this validator lacks a record of its votes, and logs them. */
-    Optional<String> reportSuspension() {
+    public Optional<String> reportSuspension() {
         Optional<String> suspension = Optional.of(driver.status())
                 .filter(status ->
                         status.canDeclareLoss() && (status.role() == Role.BELOW_WATERMARK || isQuorumOnline()))
                 .map(status -> suspension(status).describe());
-        watermarkTracker.logSuspension(
+        watermark.logSuspension(
                 suspension, chain.head().epochInfo().config().validators().size() == 1);
         return suspension;
     }
@@ -288,7 +291,7 @@ final class HealthMonitor {
                                 && !voting.get(i)
                                 && hasLostVotes(validators.get(i).node()),
                         selected -> isQuorum(validators, selected),
-                        watermarkTracker.lossCode())
+                        watermark.lossCode())
                 .advise(status);
     }
 
@@ -314,17 +317,17 @@ final class HealthMonitor {
     }
 
     /** Triggers the loading and announcement of pending versions. */
-    void followReleases() {
+    public void followReleases() {
         releases.round(() -> health().isRunning());
     }
 
     /** Returns the status message for a newly connected peer. */
-    byte[] status() {
+    public byte[] status() {
         return synchronizer.liveness().status(chain.head(), self, votes(), /* isIdle= */ false);
     }
 
     /** Whether the node is waiting for a block or for disk I/O. */
-    boolean isWaiting() {
+    public boolean isWaiting() {
         return driver.status().waiting()
                 || isStuck()
                 || synchronizer.target() > chain.head().height();
@@ -346,7 +349,7 @@ final class HealthMonitor {
     }
 
     /** Returns whether this node could vote from the start of the next epoch if it were a validator. */
-    boolean votesNext() {
+    public boolean votesNext() {
         return driver.status().votesNext();
     }
 
@@ -375,7 +378,7 @@ final class HealthMonitor {
     }
 
     /** Whether the node has no reason to assume that it lacks a final block. The only validator has none while it starts. */
-    boolean isInSync() {
+    public boolean isInSync() {
         Health now = health();
         ValidatorSet validators = chain.head().epochInfo().config().validators();
         return now.isRunning()

@@ -1,4 +1,4 @@
-package org.tallystick.internal.node;
+package org.tallystick.internal.diagnosis;
 
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +24,7 @@ import org.tallystick.support.ThrottledLogger;
 import org.tallystick.support.internal.Throwables;
 
 /** Polls a node's health on behalf of the application, until the runtime is closed. */
-final class HealthWatch {
+public final class HealthWatch {
     private static final ThrottledLogger LOG = ThrottledLogger.of(HealthWatch.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
@@ -35,7 +35,7 @@ final class HealthWatch {
     private final Supplier<Health> health;
     private final List<BackgroundTask> listenerTasks = new CopyOnWriteArrayList<>();
 
-    HealthWatch(
+    public HealthWatch(
             NodeRuntime runtime,
             Executor callbacks,
             RetryDelays retryDelays,
@@ -49,7 +49,7 @@ final class HealthWatch {
     }
 
     /** Notifies a listener of changes, one at a time. The listener may block. */
-    void subscribe(Consumer<Health> listener) {
+    public void subscribe(Consumer<Health> listener) {
         AtomicReference<Health> lastReported = new AtomicReference<>();
         RetryPolicy policy = RetryPolicy.of(Backoff.fixed(POLL_INTERVAL), "notifies a health listener")
                 .withSanitizer(SafeText::thrown);
@@ -67,7 +67,7 @@ final class HealthWatch {
     }
 
     /** Polls for the listeners at once, even if their timers were lost for lack of memory. */
-    void restartListeners() {
+    public void restartListeners() {
         listenerTasks.forEach(BackgroundTask::retryNow);
     }
 
@@ -81,7 +81,7 @@ final class HealthWatch {
     }
 
     /** See {@code Ledger.ready}. Each caller gets a separate future. */
-    CompletableFuture<Void> ready() {
+    public CompletableFuture<Void> ready() {
         CompletableFuture<Void> ready = new CompletableFuture<>();
         completeWhenReady(ready);
         return ready;

@@ -1,4 +1,4 @@
-package org.tallystick.internal.node;
+package org.tallystick.internal.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

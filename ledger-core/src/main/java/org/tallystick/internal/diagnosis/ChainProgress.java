@@ -1,4 +1,4 @@
-package org.tallystick.internal.node;
+package org.tallystick.internal.diagnosis;
 
 /**
  * Tracks how recently a block became final, in rounds of the {@link HealthMonitor}. Each query passes the current height, so a

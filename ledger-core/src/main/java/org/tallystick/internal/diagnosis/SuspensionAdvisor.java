@@ -1,4 +1,4 @@
-package org.tallystick.internal.node;
+package org.tallystick.internal.diagnosis;
 
 import java.util.Collections;
 import java.util.List;

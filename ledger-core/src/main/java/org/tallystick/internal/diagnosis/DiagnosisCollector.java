@@ -1,4 +1,4 @@
-package org.tallystick.internal.node;
+package org.tallystick.internal.diagnosis;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -8,47 +8,58 @@ import java.util.Map;
 import java.util.Optional;
 import org.tallystick.api.Health;
 import org.tallystick.api.Metrics.Connection;
-import org.tallystick.internal.diagnosis.Diagnostician;
-import org.tallystick.internal.diagnosis.Observations;
+import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.diagnosis.Observations.ObservedValidator;
+import org.tallystick.internal.engine.ConsensusDriver;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.lifecycle.NodeLifecycle;
+import org.tallystick.internal.peers.NodePermissioning;
+import org.tallystick.internal.peers.PeerNetwork;
+import org.tallystick.internal.sync.ChainSynchronizer;
 import org.tallystick.internal.sync.ValidatorLiveness;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
 /** Collects the {@link Observations} of a node, which may have failed or be closed. Thread-safe; never blocks. */
-record DiagnosisCollector(NodeParts parts) {
+public record DiagnosisCollector(
+        NodeId self,
+        NodeLifecycle lifecycle,
+        FinalChain chain,
+        ConsensusDriver driver,
+        ChainSynchronizer synchronizer,
+        PeerNetwork peerNetwork,
+        NodePermissioning permissioning,
+        HealthMonitor monitor,
+        ChainFindings chainFindings) {
     /** Diagnoses the node, given the health that its own components report. */
     Diagnostician diagnose(Health health) {
-        HealthMonitor monitor = parts.health();
-        BlockState head = parts.chain().head();
+        BlockState head = chain.head();
         ValidatorSet validators = head.epochInfo().config().validators();
-        boolean isOnNetwork = parts.lifecycle().isAlive() && monitor.driver().hasStarted();
+        boolean isOnNetwork = lifecycle.isAlive() && driver.hasStarted();
         return new Diagnostician(new Observations(
-                parts.self(),
+                self,
                 health,
                 isOnNetwork ? monitor.suspension() : Optional.empty(),
                 validators.epoch(),
                 head.height(),
-                monitor.synchronizer().target(),
-                isOnNetwork ? monitor.driver().leader() : Optional.empty(),
+                synchronizer.target(),
+                isOnNetwork ? driver.leader() : Optional.empty(),
                 isOnNetwork,
-                parts.permissioning().admits(parts.self()),
-                parts.permissioning().hasMembers(),
+                permissioning.admits(self),
+                permissioning.hasMembers(),
                 observe(validators, isOnNetwork ? monitor.present(validators) : new BitSet()),
                 validators.maxFaulty(),
-                isOnNetwork ? parts.peerNetwork().problems() : List.of()));
+                isOnNetwork ? peerNetwork.problems() : List.of()));
     }
 
     private List<ObservedValidator> observe(ValidatorSet validators, BitSet voting) {
-        HealthMonitor monitor = parts.health();
         Map<NodeId, Connection> connections = new HashMap<>();
-        parts.peerNetwork()
+        peerNetwork
                 .peers()
                 .forEach(peer -> connections.put(peer.id(), peer.inbound() ? Connection.INBOUND : Connection.OUTBOUND));
-        connections.put(parts.self(), Connection.SELF);
-        ValidatorLiveness liveness = monitor.synchronizer().liveness();
+        connections.put(self, Connection.SELF);
+        ValidatorLiveness liveness = synchronizer.liveness();
         List<String> names = uniqueNames(validators);
         List<ObservedValidator> observed = new ArrayList<>();
         for (int i = 0; i < validators.size(); i++) {
