@@ -14,6 +14,7 @@ import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ExecutionTrace;
 import org.tallystick.internal.execution.MissingVersion;
+import org.tallystick.internal.health.ExecutionFindings;
 import org.tallystick.internal.lifecycle.DurationMeter;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.LedgerThread;
@@ -303,7 +304,7 @@ public final class BlockProcessor {
 
     /** Stops the node if it lacks the versions needed to execute the successor of a final block. */
     public void requireVersions(BlockState block) {
-        validator.contracts().missingAfter(block).ifPresent(missing -> lifecycle.fail(missing.finding()));
+        validator.contracts().missingAfter(block).ifPresent(missing -> lifecycle.fail(ExecutionFindings.of(missing)));
     }
 
     // Health

@@ -13,6 +13,7 @@ import org.tallystick.internal.block.BlockValidator.Verdict;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.CallWatchdog;
 import org.tallystick.internal.execution.ExecutionTrace;
+import org.tallystick.internal.health.ExecutionFindings;
 import org.tallystick.internal.health.Findings;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.LedgerThread;
@@ -233,7 +234,7 @@ public final class ExecutionFailureHandler {
     /** See {@link BlockProcessor#findings}. */
     List<Health.Finding> findings() {
         List<Health.Finding> warnings = new ArrayList<>();
-        disputes.quarantine().warnings().forEach(call -> warnings.add(call.finding()));
+        disputes.quarantine().warnings().forEach(call -> warnings.add(ExecutionFindings.of(call)));
         disputes.openDisputes()
                 .forEach(open -> open.dispute().map(Findings::notice).ifPresent(warnings::add));
         for (ContractId contract : watchdog.suspended()) {

@@ -27,6 +27,7 @@ import org.tallystick.internal.engine.ForkDetector;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.MissingVersion;
 import org.tallystick.internal.health.ApprovalThresholds;
+import org.tallystick.internal.health.ExecutionFindings;
 import org.tallystick.internal.health.Findings;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
@@ -215,7 +216,7 @@ public final class HealthMonitor {
             case VALIDATOR ->
                 releases.missingVersions().stream()
                         .findFirst()
-                        .flatMap(missing -> NodeCondition.of(missing.finding()))
+                        .flatMap(missing -> NodeCondition.of(ExecutionFindings.of(missing)))
                         .orElse(NodeCondition.NORMAL);
         };
     }
@@ -538,7 +539,7 @@ public final class HealthMonitor {
                 processor.diverged().filter(other -> other.height() > height).map(DivergedResults::finding);
         Optional<MissingVersion> missing = processor.missingVersion().filter(version -> version.height() > height);
         if (divergence.isEmpty() && missing.isPresent()) {
-            return stalled(missing.get().finding());
+            return stalled(ExecutionFindings.of(missing.get()));
         }
         String silent =
                 status.silent().isEmpty() ? "" : " No vote yet from: " + String.join(", ", status.silent()) + ".";
@@ -580,7 +581,7 @@ public final class HealthMonitor {
         } else if (steps > 0 && health.isRunning() && !areBlocksStale()) {
             findings.add(Findings.clockSkew(CLOCK_STEP.multipliedBy(steps), "the ledger's time"));
         }
-        releases.missingVersions().forEach(missing -> findings.add(missing.finding()));
+        releases.missingVersions().forEach(missing -> findings.add(ExecutionFindings.of(missing)));
         findings.addAll(releases.pendingReleases());
         findings.addAll(stakeFindings);
         chain.head()

@@ -1,8 +1,6 @@
 package org.tallystick.internal.execution;
 
 import java.util.List;
-import org.tallystick.api.Health;
-import org.tallystick.internal.health.Findings;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
@@ -37,12 +35,8 @@ public record QuarantinedCall(Hash transaction, AccountId sender, List<ContractI
         return "contract " + String.join(" or ", names()) + problem;
     }
 
-    public Health.Finding finding() {
-        String text = "Transaction " + transaction + " of " + sender + " is quarantined: " + reason() + ".";
-        return Findings.of(Health.Cause.QUARANTINED_CALL, text, "contracts", String.join(", ", names()));
-    }
-
-    private List<String> names() {
+    /** Returns the ids of the contracts. */
+    public List<String> names() {
         return contracts.stream().map(ContractId::name).toList();
     }
 }

@@ -133,7 +133,7 @@ public record HostLibrary(String name, String recommended, String minimum, List<
     }
 
     /** Explains a linkage error in this library, which an unknown version or a mix of versions can cause. */
-    String explain(String error) {
+    public String explain(String error) {
         Map<String, String> jars = jars(HostLibrary.class.getClassLoader()::getResource);
         String found = jars.isEmpty() ? "" : " (" + String.join(", ", jars.keySet()) + ")";
         return name + found + " lacks a class or member. " + remedy() + " (" + error + ")";

@@ -54,7 +54,7 @@ public final class LocallySigned {
      * since it excludes the signatures. The bytes are compared because the call may wrap an array of the application.
      */
     @SuppressWarnings("ReferenceEquality")
-    Optional<EncodedTransaction> recognise(SignedTransaction submitted) {
+    public Optional<EncodedTransaction> recognise(SignedTransaction submitted) {
         return submitted == transaction && TransactionCodec.encode(submitted).equals(encoded)
                 ? Optional.of(EncodedTransaction.of(transaction, id, encoded))
                 : Optional.empty();

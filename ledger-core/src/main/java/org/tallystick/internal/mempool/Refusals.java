@@ -25,7 +25,7 @@ public final class Refusals {
     }
 
     /** Returns a refusal as an indeterminate result, with a sentence that explains the doubt. */
-    static SubmitResult undecided(Transaction body, Rejection refusal, String doubt) {
+    public static SubmitResult undecided(Transaction body, Rejection refusal, String doubt) {
         return new SubmitResult.Indeterminate(
                 TransactionCodec.id(body),
                 "it was refused, " + refusal.reason() + ": " + refusal.message() + ". " + doubt,

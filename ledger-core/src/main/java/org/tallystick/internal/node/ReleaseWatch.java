@@ -32,6 +32,7 @@ import org.tallystick.internal.diagnosis.HealthMonitor;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.MissingVersion;
+import org.tallystick.internal.health.ExecutionFindings;
 import org.tallystick.internal.health.Findings;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.mempool.TransactionAdmission;
@@ -193,7 +194,7 @@ final class ReleaseWatch implements HealthMonitor.Releases {
             for (Release release : view.head().versions().coming()) {
                 Optional<MissingVersion> missing = contracts.prepare(release, view::state);
                 if (missing.isPresent() && !missing.equals(verdicts.get(release))) {
-                    LOG.warn("{}", missing.get().finding().describe());
+                    LOG.warn("{}", ExecutionFindings.of(missing.get()).describe());
                 }
                 found.put(release, missing);
             }

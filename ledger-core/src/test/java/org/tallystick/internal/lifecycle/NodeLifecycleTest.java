@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.tallystick.internal.execution.MissingVersion;
+import org.tallystick.internal.health.ExecutionFindings;
 import org.tallystick.internal.health.Findings;
 import org.tallystick.model.Hash;
 
@@ -23,7 +24,7 @@ class NodeLifecycleTest {
         MissingVersion withheld =
                 new MissingVersion("fee", 2, 7, Optional.empty(), Optional.of(Hash.ZERO), Optional.empty());
 
-        assertThat(node.logLine(withheld.finding())).contains("waits for").doesNotContain("FAILED");
+        assertThat(node.logLine(ExecutionFindings.of(withheld))).contains("waits for").doesNotContain("FAILED");
         assertThat(node.logLine(Findings.diskFull("no space")))
                 .contains("waits for its disk", "resumes")
                 .doesNotContainIgnoringCase("failed", "restart");
