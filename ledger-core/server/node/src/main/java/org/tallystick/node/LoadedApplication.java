@@ -32,7 +32,7 @@ final class LoadedApplication implements NodeApplication.Values {
     LoadedApplication(NodeApplication application, NodeSettings settings, Map<String, String> given) {
         this.application = application;
         this.settings = settings;
-        this.createsMissingKeys = settings.flag(Setting.DEVELOPMENT) || !settings.hasHadStore();
+        this.createsMissingKeys = settings.flag(Setting.DEVELOPMENT) || !NodeDisk.hasHadStore(settings);
         application.options().forEach(this::declare);
         for (String signer : application.signers()) {
             declare(new Option(keyOf(signer), signer + ".p12", "The file or device with the key " + signer));

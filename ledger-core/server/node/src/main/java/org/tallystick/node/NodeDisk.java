@@ -1,5 +1,6 @@
 package org.tallystick.node;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
 import org.tallystick.node.internal.DirectoryUsage;
@@ -23,7 +24,7 @@ record NodeDisk(RocksDbStorage storage, FileAttachmentStore attachments) {
     static NodeDisk of(NodeSettings settings, LongSupplier elsewhere) {
         MirrorDirectory.requireApart(settings);
         RocksDbStorage storage = RocksDbStorage.at(settings.file(TenantFiles.STORE))
-                .withMarker(settings.file(NodeSettings.STORE_MARKER), settings.declaredLosses());
+                .withMarker(settings.file(TenantFiles.STORE_MARKER), settings.declaredLosses());
         Path attachments = settings.file("attachments");
         return settings.bytes(Setting.QUOTA_MB, quota -> {
             if (quota == 0) {
@@ -36,6 +37,11 @@ record NodeDisk(RocksDbStorage storage, FileAttachmentStore attachments) {
             LongSupplier besideStore = () -> usage.now().other() + limited.sizeInBytes() + elsewhere.getAsLong();
             return new NodeDisk(storage.quota(quota, besideStore), limited);
         });
+    }
+
+    /** Whether the node has run before, even if its store is absent now. */
+    static boolean hasHadStore(NodeSettings settings) {
+        return Files.exists(settings.file(TenantFiles.STORE)) || Files.exists(settings.file(TenantFiles.STORE_MARKER));
     }
 
     /** Returns a copy that shares RocksDB memory with other stores. */

@@ -106,8 +106,16 @@ final class NodeKeys {
                         .map(given -> device(Setting.VALIDATOR_KEY.key(), given)));
     }
 
+    /** Creates the node, account and application key files, where missing. */
+    Identity createAll() {
+        Identity identity = createIdentity();
+        settings.openOrCreateKey(Setting.ACCOUNT);
+        settings.loadedApplication().ifPresent(loaded -> loaded.application().signers().forEach(loaded::signer));
+        return identity;
+    }
+
     /** Creates the node's key file if it is missing. It includes a voting key unless that is in an HSM or Vault. */
-    Identity createIdentity() {
+    private Identity createIdentity() {
         createDirectory();
         NodeGitIgnore.write(settings);
         Path file = settings.path(Setting.KEYS);

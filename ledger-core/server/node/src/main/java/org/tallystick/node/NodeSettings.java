@@ -5,7 +5,6 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -17,26 +16,15 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.ContractRefs;
 import org.tallystick.api.GenesisFile;
-import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerClient;
 import org.tallystick.api.Retention;
 import org.tallystick.api.bootstrap.LedgerBuilder;
-import org.tallystick.api.bootstrap.LedgerStores;
 import org.tallystick.codec.AccountCodec;
-import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.consensus.registry.EngineRegistry;
 import org.tallystick.contract.Contract;
-import org.tallystick.contract.access.AccessContract;
-import org.tallystick.contract.accounts.AccountsContract;
-import org.tallystick.contract.approvals.ApprovalsContract;
-import org.tallystick.contract.attachments.AttachmentsContract;
-import org.tallystick.contract.store.KeyValueContract;
-import org.tallystick.contract.store.LogContract;
-import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.Signer;
@@ -45,38 +33,26 @@ import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.files.InputFiles;
 import org.tallystick.internal.lifecycle.HostEnvironment;
-import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
-import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
-import org.tallystick.model.Governor;
-import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
-import org.tallystick.node.internal.DefaultLedger;
-import org.tallystick.node.internal.LossRemedy;
-import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.schema.FieldType;
 import org.tallystick.signers.DeviceSigner;
-import org.tallystick.spi.consensus.ConsensusEngine;
-import org.tallystick.spi.storage.KeyVault;
 import org.tallystick.spi.storage.Storage;
-import org.tallystick.spi.transport.Transport;
-import org.tallystick.storage.attachments.FileKeyVault;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
-import org.tallystick.support.AtomicFiles;
 import org.tallystick.support.Experimental;
 import org.tallystick.support.internal.LocalPaths;
 
 /**
- * Builds the components of a node from its settings.
+ * The settings of a node, and the entry point to the components that they configure.
  *
  * <p>Methods read files, and throw {@link SettingException} for an invalid value. Thread-safe. Close the settings after the
  * node, because they own the connections to HSMs and Vault.
@@ -91,8 +67,6 @@ public final class NodeSettings implements AutoCloseable {
     /** The network name used by {@link #singleNodeGenesis}. */
     public static final String DEVELOPMENT_NETWORK = "development";
 
-    static final String STORE_MARKER = TenantFiles.STORE_MARKER;
-    private static final String DEVELOPER = "developer";
     private static final long MEGABYTE = 1 << 20;
 
     private final String prefix;
@@ -174,6 +148,11 @@ public final class NodeSettings implements AutoCloseable {
         return new SettingsFile(given, applicationProperties);
     }
 
+    /** Returns the settings of a tenant's host; empty for any other node. */
+    Optional<NodeSettings> host() {
+        return host;
+    }
+
     /** Returns the settings that define the organisation's keys. */
     NodeSettings organisation() {
         return host.orElse(this);
@@ -215,7 +194,7 @@ public final class NodeSettings implements AutoCloseable {
         return loadedApplication().map(LoadedApplication::options).orElse(List.of());
     }
 
-    private synchronized Optional<LoadedApplication> loadedApplication() {
+    synchronized Optional<LoadedApplication> loadedApplication() {
         String name = text(Setting.APPLICATION);
         if (name.isEmpty() && !applicationProperties.isEmpty()) {
             throw wrong(Setting.APPLICATION, "it is empty, but there are settings of an application");
@@ -227,23 +206,7 @@ public final class NodeSettings implements AutoCloseable {
 
     /** Adds the projection, extensions, application and gateway to a node where configured, and returns its builder. */
     public LedgerBuilder addServices(LedgerBuilder node, Optional<SqlProjection> projection) {
-        return addServices(node, projection, gateway(), Optional.empty());
-    }
-
-    /** @param tenants present for a tenant; see {@link InstallContext#tenants()} */
-    LedgerBuilder addServices(
-            LedgerBuilder node,
-            Optional<SqlProjection> projection,
-            Optional<HttpGateway> gateway,
-            Optional<Function<String, Optional<Ledger>>> tenants) {
-        node.service(LossRemedy.SETTING);
-        projection.ifPresent(node::service);
-        extensions.install(new InstallContext(this, node, gateway, tenants));
-        loadedApplication()
-                .ifPresent(loaded -> loaded.application()
-                        .configure(new NodeApplication.Setup(this, loaded, node, gateway, projection)));
-        gateway.ifPresent(node::service);
-        return node;
+        return new LedgerBuilderFactory(this).addServices(node, projection, gateway(), Optional.empty());
     }
 
     /**
@@ -439,7 +402,7 @@ public final class NodeSettings implements AutoCloseable {
         return feeLimit().map(client::withFeeLimit).orElse(client);
     }
 
-    private Optional<Amount> feeLimit() {
+    Optional<Amount> feeLimit() {
         return read(
                 Setting.FEE_LIMIT,
                 max -> max.isEmpty() ? Optional.empty() : Optional.of(Amount.of(Long.parseLong(max))));
@@ -470,10 +433,7 @@ public final class NodeSettings implements AutoCloseable {
 
     /** Creates the directory, a random passphrase, and the node, account and application key files, where missing. */
     public Identity createKeys() {
-        Identity identity = keys.createIdentity();
-        openOrCreateKey(Setting.ACCOUNT);
-        loadedApplication().ifPresent(loaded -> loaded.application().signers().forEach(loaded::signer));
-        return identity;
+        return keys.createAll();
     }
 
     /**
@@ -493,19 +453,7 @@ public final class NodeSettings implements AutoCloseable {
 
     /** As {@link #genesisBuilder(String, List)}, with the engine of the given name. */
     public static Genesis.Builder genesisBuilder(String network, String engine, List<Contract<?>> contracts) {
-        Genesis.Builder genesis = Genesis.builder(network, engine, SystemRuntime.CLOCK.instant());
-        for (ContractId builtIn : List.of(
-                TokenContract.ID,
-                AccessContract.ID,
-                AccountsContract.ID,
-                ApprovalsContract.ID,
-                AttachmentsContract.ID,
-                LogContract.ID,
-                KeyValueContract.ID)) {
-            genesis.contract(builtIn, 1);
-        }
-        contracts.forEach(contract -> genesis.contract(ContractRefs.of(contract)));
-        return genesis;
+        return GenesisFactory.builder(network, engine, contracts);
     }
 
     /** As {@link #genesisBuilder}, with what {@link #application()} and the extensions add. */
@@ -515,9 +463,7 @@ public final class NodeSettings implements AutoCloseable {
 
     /** As {@link #genesisBuilderWithApplication(String, List)}, with the engine of the given name. */
     public Genesis.Builder genesisBuilderWithApplication(String network, String engine, List<Contract<?>> contracts) {
-        Genesis.Builder genesis = genesisBuilder(network, engine, withConfiguredContracts(contracts));
-        application().ifPresent(loaded -> loaded.amendGenesis(genesis));
-        return genesis;
+        return GenesisFactory.builderWithApplication(this, network, engine, contracts);
     }
 
     /** Returns the given contracts, followed by those that {@link #application()} and the extensions need. */
@@ -530,14 +476,7 @@ public final class NodeSettings implements AutoCloseable {
 
     /** The genesis of a new closed ledger with one validator, and one governor who is also its gatekeeper. */
     public static Genesis singleNodeGenesis(Identity identity, PublicKey governor, List<Contract<?>> contracts) {
-        return singleNodeGenesis(
-                genesisBuilder(DEVELOPMENT_NETWORK, contracts), identity.validator(DEVELOPER), governor);
-    }
-
-    private static Genesis singleNodeGenesis(Genesis.Builder genesis, Validator validator, PublicKey governor) {
-        return DefaultLedger.build(genesis.validator(validator)
-                .governance(Governance.byMajority(
-                        List.of(new Governor(DEVELOPER, AccountCodec.idOf(governor), governor)))));
+        return GenesisFactory.singleNode(identity, governor, contracts);
     }
 
     /** The transport, not yet opened. */
@@ -556,95 +495,20 @@ public final class NodeSettings implements AutoCloseable {
      * @param contracts the host's typed clients; the node consents to exactly their code
      */
     public LedgerBuilder builder(List<Contract<?>> contracts) {
-        NettyTransport transport = transport();
-        NodeDisk disk = NodeDisk.of(this);
-        retention(); // validate before creating the network
-        if (hasLedger()) {
-            NodeGitIgnore.write(this);
-        }
-        if (flag(Setting.DEVELOPMENT) && !hasLedger()) {
-            createKeys();
-            Genesis.Builder genesisBuilder = genesisBuilderWithApplication(DEVELOPMENT_NETWORK, contracts);
-            GenesisFile.save(
-                    path(Setting.GENESIS),
-                    singleNodeGenesis(
-                            genesisBuilder, validator(DEVELOPER), account().publicKey()));
-        }
-        return builder(contracts, transport, disk, vault -> FileKeyVault.at(vault, secret(Setting.PASSPHRASE_FILE)));
+        return new LedgerBuilderFactory(this).standalone(contracts);
     }
 
-    /** Variant that uses the resources shared by a host's tenants. */
-    LedgerBuilder builder(
-            List<Contract<?>> contracts, Transport transport, NodeDisk disk, Function<Path, KeyVault> vaults) {
-        Genesis genesis = genesis();
-        installMovedWatermark(genesis);
-        LedgerBuilder node = new LedgerBuilder()
-                .transport(transport)
-                .storage(disk.storage())
-                .watermarks(path(Setting.WATERMARKS))
-                .retention(retention());
-        withConfiguredContracts(contracts).forEach(node::contract);
-        organisation().keys.votingDevice().ifPresent(node::additionalValidatorKey);
-        node.service(keys.warnings());
-        host.ifPresent(shared -> node.service(shared.keys.warnings()));
-        governor().ifPresent(account -> node.governor(account).gatekeeper(this::client));
-        each(Setting.ACCEPTED_CODE, text -> node.acceptCode(Hash.fromHex(text)));
-        if (flag(Setting.ACCEPT_DECIDED_CODE)) {
-            node.acceptDecidedCode();
-        }
-        if (host.orElse(this).flag(Setting.DEVELOPMENT)) {
-            node.logContractStackTraces().acceptSingleCopies();
-        }
-        each(Setting.RECOVERIES, text -> node.acceptRecovery(Hash.fromHex(text)));
-        if (!text(Setting.CHECKPOINT).isEmpty()) {
-            node.checkpoint(checkpoint());
-        }
-        each(Setting.TRUSTING_DAYS, days -> node.trustingPeriod(Duration.ofDays(Integer.parseInt(days))));
-        node.autoRejoin(flag(Setting.AUTO_REJOIN));
-        node.signatures(read(Setting.SIGNATURES, NodeSettings::signatureProvider));
-        feeLimit(); // fail now on an invalid value, not at the first call
-        addressBook();
-        if (flag(Setting.KEEPER)) {
-            node.keeper(this::client);
-        }
-        each(Setting.HOLD_FOR, node::holdFor);
-        MirrorDirectory.addTo(node, this, GenesisCodec.chainId(genesis), vaults);
-        each(Setting.DECLARE_LOSS, node::declareLoss);
-        read(Setting.AUDIT_HOURS, hours -> node.auditEvery(Duration.ofHours(Integer.parseInt(hours))));
-        return node.genesis(genesis)
-                .identity(identity())
-                .attachments(disk.attachments(), vaults.apply(file(TenantFiles.VAULT)))
-                // the caller may still set an unknown engine; otherwise open() reports the mismatch
-                .engine(engines().find(genesis.engine()).orElseGet(BftEngine::new));
+    SignatureProvider signatureProvider() {
+        return read(Setting.SIGNATURES, NodeSettings::parseSignatureProvider);
     }
 
-    private static SignatureProvider signatureProvider(String name) {
+    private static SignatureProvider parseSignatureProvider(String name) {
         return switch (name.toLowerCase(Locale.ROOT)) {
             case "auto" -> SignatureProvider.AUTO;
             case "native" -> SignatureProvider.NATIVE;
             case "portable" -> SignatureProvider.PORTABLE;
             default -> throw new IllegalArgumentException("it must be auto, native or portable");
         };
-    }
-
-    Path watermarkFile(Hash chainId) {
-        return path(Setting.WATERMARKS).resolve(chainId.toHex());
-    }
-
-    /** Copies instead of renaming, since the watermarks may have their own volume. */
-    private void installMovedWatermark(Genesis genesis) {
-        Path moved = file(TenantFiles.MOVED_WATERMARK);
-        if (Files.notExists(moved)) {
-            return;
-        }
-        Path target = watermarkFile(GenesisCodec.chainId(genesis));
-        try {
-            AtomicFiles.createOwnerOnlyDirectory(path(Setting.WATERMARKS));
-            AtomicFiles.replace(target, Path.of(target + ".tmp"), out -> Files.copy(moved, out));
-            AtomicFiles.deleteTree(moved);
-        } catch (IOException e) {
-            throw wrong(Setting.WATERMARKS, target + " cannot be written: " + e);
-        }
     }
 
     /** Returns the account whose release approvals count as this node's consent; empty for a host without an account. */
@@ -673,16 +537,6 @@ public final class NodeSettings implements AutoCloseable {
         return Retention.ofBlocks(Long.parseLong(blocksToKeep)).withoutHistoricalState();
     }
 
-    /** Whether the node has run before, even if its store is absent now. */
-    boolean hasHadStore() {
-        return Files.exists(file(TenantFiles.STORE)) || Files.exists(file(STORE_MARKER));
-    }
-
-    /** An existing store also counts: if only the genesis file is missing, a new genesis would not match the store. */
-    private boolean hasLedger() {
-        return Files.exists(path(Setting.GENESIS)) || Files.exists(storage().directory());
-    }
-
     /**
      * Restores a backup into empty storage, verified with the ledger's engine and the settings {@code checkpoint} and
      * {@code recoveries}. Blocks.
@@ -690,18 +544,16 @@ public final class NodeSettings implements AutoCloseable {
      * @return the height of the backup's last block
      */
     public long restore(Path backup, Storage target, Genesis genesis) {
-        ConsensusEngine engine = engines()
-                .find(genesis.engine())
-                .orElseThrow(() -> wrong(
-                        Setting.ENGINE_JARS, "the ledger runs the engine " + genesis.engine() + "; name its jar"));
-        Checkpoint trusted = text(Setting.CHECKPOINT).isEmpty() ? Checkpoint.of(genesis) : checkpoint();
-        return LedgerStores.restore(
-                backup, target, genesis, engine, trusted, Set.copyOf(each(Setting.RECOVERIES, Hash::fromHex)));
+        return new BackupRestorer(this).restore(backup, target, genesis);
     }
 
-    private Checkpoint checkpoint() {
+    /** Reads the file of {@link Setting#CHECKPOINT}, if it is set. */
+    Optional<Checkpoint> checkpoint() {
+        if (text(Setting.CHECKPOINT).isEmpty()) {
+            return Optional.empty();
+        }
         try {
-            return Checkpoint.read(Bytes.wrap(InputFiles.read(path(Setting.CHECKPOINT))));
+            return Optional.of(Checkpoint.read(Bytes.wrap(InputFiles.read(path(Setting.CHECKPOINT)))));
         } catch (IOException | MalformedException e) {
             throw wrong(Setting.CHECKPOINT, "expected a file of tallystick checkpoint: " + e.getMessage());
         }

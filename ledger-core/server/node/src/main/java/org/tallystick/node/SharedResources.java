@@ -90,13 +90,14 @@ final class SharedResources implements AutoCloseable {
         NetworkSettings network = new NetworkSettings(tenant);
         Optional<SqlProjection> lists = projection(name, tenant);
         LongSupplier inDatabase = lists.isPresent() && database.isPresent() ? lists.get()::schemaBytes : () -> 0;
-        LedgerBuilder node = tenant.builder(
+        LedgerBuilderFactory factory = new LedgerBuilderFactory(tenant);
+        LedgerBuilder node = factory.create(
                         additions.contracts(),
                         network.transportOn(peers),
                         NodeDisk.of(tenant, inDatabase).sharing(memory),
                         vaults)
                 .host(threads);
-        tenant.addServices(node, lists, http.map(port -> network.gatewayOn(port, name)), Optional.of(others));
+        factory.addServices(node, lists, http.map(port -> network.gatewayOn(port, name)), Optional.of(others));
         InitialRolesService.of(tenant.path(Setting.DIRECTORY), tenant::client).ifPresent(node::service);
         additions.customizers().forEach(customizer -> customizer.accept(name, node));
         return node.open();

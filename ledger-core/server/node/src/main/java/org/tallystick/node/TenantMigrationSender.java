@@ -76,7 +76,7 @@ record TenantMigrationSender(Tenants tenants, HostLink link) {
 
     private Path watermarkFile(TenantRecord tenant) {
         try (NodeSettings settings = tenants.settingsOf(tenant.name()).load()) {
-            return settings.watermarkFile(tenant.chain());
+            return new NodeWatermarks(settings).fileOf(tenant.chain());
         }
     }
 
