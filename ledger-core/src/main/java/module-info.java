@@ -47,11 +47,6 @@ module org.tallystick.core {
     // Internal to Tallystick's modules. These packages have no compatibility guarantee.
     exports org.tallystick.internal.limiter to // and, at run time, to each loaded contract
             org.tallystick.testkit;
-    exports org.tallystick.internal.binding to
-            org.tallystick.application,
-            org.tallystick.client,
-            org.tallystick.gateway,
-            org.tallystick.jackson;
     exports org.tallystick.internal.chain to
             org.tallystick.testkit;
     exports org.tallystick.internal.code to

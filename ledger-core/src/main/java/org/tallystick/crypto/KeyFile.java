@@ -14,9 +14,9 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.tallystick.crypto.KeyFileException.Kind;
 import org.tallystick.internal.crypto.JdkProvider;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.support.AtomicFiles;
 import org.tallystick.support.GitIgnore;
+import org.tallystick.support.OwnerOnlyFile;
 
 /**
  * Stores named private keys in a passphrase-encrypted PKCS #12 file with owner-only permissions. A file is written once,

@@ -63,7 +63,6 @@ class CoreArchitectureTest extends ArchitectureContract {
         "codec,    model crypto internal.limiter",
         "schema,   model codec internal.limiter",
         "contract, model codec crypto schema",
-        "internal.binding, model codec schema contract",
         "spi.consensus spi.runtime spi.storage spi.transport internal.runtime, model codec crypto",
         "spi.attachments, model codec crypto contract spi api", // the service that it opens is part of the API
         "proof,    model codec crypto schema contract spi.consensus internal.runtime",

@@ -3,7 +3,7 @@ package org.tallystick.p2p;
 import java.util.HashMap;
 import java.util.Map;
 import org.tallystick.model.NodeId;
-import org.tallystick.support.internal.CapacityPool;
+import org.tallystick.support.CapacityPool;
 
 /**
  * Limits a port's sockets to discovered addresses that carry no channel yet. Each is charged to the node that is at the address

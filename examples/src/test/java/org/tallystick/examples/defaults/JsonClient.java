@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.Tallystick;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.AccessToken;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
 
 /** Uses a gateway's JSON API as the HTTP guide does, signed in with one key. */

@@ -21,10 +21,10 @@ import java.util.concurrent.Flow;
 import javax.net.ssl.SSLContext;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.internal.remote.WireCodec;
-import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.support.Scheduler;
+import org.tallystick.support.Threads;
 import org.tallystick.support.internal.Throwables;
 
 /** The JDK's HTTP client, with a limit on the time and size of a whole response, and with a way to close it. Thread-safe. */
@@ -150,7 +150,7 @@ final class HttpTransport implements AutoCloseable {
         } catch (ReflectiveOperationException beforeJava21) {
             selector.ifPresent(Thread::interrupt); // it then closes the idle connections, and ends
         }
-        SystemRuntime.joinAll(selector.stream().toList(), STOP_TIMEOUT);
+        Threads.joinAll(selector.stream().toList(), STOP_TIMEOUT);
     }
 
     /** Collects a body, and aborts the exchange once it exceeds a size. */

@@ -1,13 +1,14 @@
 package org.tallystick.internal.codec;
 
+import static org.tallystick.codec.JsonText.object;
 import static org.tallystick.internal.codec.GenesisJson.names;
-import static org.tallystick.internal.codec.JsonText.object;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.tallystick.codec.JsonNode;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Economy;

@@ -11,6 +11,8 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.tallystick.codec.GenesisCodec;
+import org.tallystick.codec.JsonNode;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
@@ -38,7 +40,7 @@ import org.tallystick.model.ValidatorSet;
  */
 public final class GenesisJson {
     /** The maximum size of a genesis text, in UTF-8 bytes. */
-    public static final int MAX_BYTES = StrictJson.MAX_BYTES;
+    public static final int MAX_BYTES = JsonText.MAX_BYTES;
 
     private static final int FORMAT = 1;
     /** The format version of a genesis with governors. */
@@ -125,7 +127,7 @@ public final class GenesisJson {
      * @throws MalformedException with the line, column, path, and actual and expected values
      */
     public static Genesis parse(String json) throws MalformedException {
-        return genesis(StrictJson.parse(json));
+        return genesis(JsonText.parse(json));
     }
 
     /**
@@ -134,7 +136,7 @@ public final class GenesisJson {
      * @throws MalformedException with the line, column, path, and actual and expected values
      */
     public static Genesis parse(byte[] utf8) throws MalformedException {
-        return genesis(StrictJson.parse(utf8));
+        return genesis(JsonText.parse(utf8));
     }
 
     /**
@@ -257,7 +259,7 @@ public final class GenesisJson {
     /** Converts a contract's schema to a value for {@link JsonText}. */
     static Object schema(ContractRef contract) {
         try {
-            Object schema = JsonText.valueOf(StrictJson.parse(contract.schema().toArray()));
+            Object schema = JsonText.valueOf(JsonText.parse(contract.schema().toArray()));
             if (Bytes.utf8(JsonText.print(schema)).equals(contract.schema())) {
                 return schema;
             }

@@ -1,11 +1,12 @@
 package org.tallystick.internal.codec;
 
-import static org.tallystick.internal.codec.JsonText.object;
+import static org.tallystick.codec.JsonText.object;
 
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import org.tallystick.codec.JsonText;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;

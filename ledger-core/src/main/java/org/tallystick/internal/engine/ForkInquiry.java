@@ -18,7 +18,7 @@ import org.tallystick.spi.consensus.EvidenceVerifier.Round;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.transport.MessageKind;
-import org.tallystick.support.internal.CapacityPool;
+import org.tallystick.support.CapacityPool;
 
 /**
  * Fork accountability: identifies the validators that caused a fork, which {@link ForkDetector} reports. Two nodes

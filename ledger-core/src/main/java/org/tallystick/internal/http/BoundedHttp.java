@@ -13,6 +13,7 @@ import java.util.Base64;
 import java.util.Optional;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.SafeText;
+import org.tallystick.support.TimedExchange;
 
 /**
  * HTTP client for untrusted servers, with an overall timeout, a response size limit and no redirects. Error messages contain

@@ -1,6 +1,6 @@
 package org.tallystick.internal.mempool;
 
-import org.tallystick.support.internal.CapacityPool;
+import org.tallystick.support.CapacityPool;
 
 /**
  * Limits the transactions awaiting signature verification. A source may occupy no more capacity than remains free, so a

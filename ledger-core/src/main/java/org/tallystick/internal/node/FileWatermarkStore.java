@@ -11,7 +11,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.SigningPosition;
 import org.tallystick.spi.storage.SigningWatermark;
@@ -19,6 +18,7 @@ import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.WatermarkStore;
 import org.tallystick.support.AtomicFiles;
 import org.tallystick.support.GitIgnore;
+import org.tallystick.support.OwnerOnlyFile;
 
 /**
  * Stores each chain's watermark in a file named by the chain id. A file is created atomically, and then overwritten in place

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.tallystick.support.LogScope;
+import org.tallystick.support.Threads;
 
 /**
  * Runs blocking work for the host application on a short-lived dedicated thread. This shields the work from interrupts, and
@@ -33,7 +34,7 @@ public final class DedicatedThread {
                 "tallystick-" + name);
         thread.setDaemon(true);
         thread.start();
-        SystemRuntime.joinAll(List.of(thread), NO_TIMEOUT);
+        Threads.joinAll(List.of(thread), NO_TIMEOUT);
         Throwable thrown = result.handle((value, fault) -> fault).join();
         if (thrown == null) {
             return result.join();

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.tallystick.support.Threads;
 import org.tallystick.support.ThrottledLogger;
 
 /**
@@ -60,7 +61,7 @@ public final class HeapMonitor {
         }
         if (!ending.equals(Thread.currentThread())) {
             ending.interrupt();
-            SystemRuntime.joinAll(List.of(ending), SystemRuntime.INTERRUPT_TIMEOUT);
+            Threads.joinAll(List.of(ending), SystemRuntime.INTERRUPT_TIMEOUT);
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.tallystick.internal.runtime.ThreadQuota.Allocation;
 import org.tallystick.internal.runtime.ThreadQuota.Lease;
 import org.tallystick.model.SafeText;
+import org.tallystick.support.Threads;
 import org.tallystick.support.ThrottledLogger;
 
 /**
@@ -214,6 +215,6 @@ final class HostThreadPool {
         }
         ending.removeAll(blocked);
         ending.remove(Thread.currentThread());
-        SystemRuntime.joinAll(ending, SystemRuntime.INTERRUPT_TIMEOUT);
+        Threads.joinAll(ending, SystemRuntime.INTERRUPT_TIMEOUT);
     }
 }

@@ -9,6 +9,7 @@ import org.tallystick.model.SafeText;
 import org.tallystick.support.Backoff;
 import org.tallystick.support.FailureTracker;
 import org.tallystick.support.RetryPolicy;
+import org.tallystick.support.WallClockDelay;
 
 /**
  * A service's work, made of idempotent steps, whose backoff is measured on the host's clock. {@link ServiceThreads} polls it. One

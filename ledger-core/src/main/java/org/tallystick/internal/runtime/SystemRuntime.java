@@ -10,10 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 import org.tallystick.internal.runtime.TaskQueue.Kind;
 import org.tallystick.internal.runtime.ThreadQuota.Allocation;
 import org.tallystick.model.SafeText;
@@ -47,7 +45,6 @@ public final class SystemRuntime implements NodeRuntime {
     /** Maximum number of concurrently blocked tasks per callback executor. Further tasks wait until one returns. */
     public static final int MAX_BLOCKED = 1_000;
 
-    private static final Duration EXIT_CHECK_INTERVAL = Duration.ofMillis(100);
     private static final long THROTTLE_NANOS = 50_000_000;
     private static final ThrottledLogger LOG = ThrottledLogger.of(SystemRuntime.class);
 
@@ -343,33 +340,6 @@ public final class SystemRuntime implements NodeRuntime {
                 uncaught.uncaughtException(Thread.currentThread(), e);
             }
         }
-    }
-
-    public static boolean joinAll(List<Thread> threads, Duration timeout) {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        boolean interrupted = false;
-        for (Thread thread : threads) {
-            long left = deadline - System.nanoTime();
-            while (thread.isAlive() && left > 0) {
-                try {
-                    TimeUnit.NANOSECONDS.timedJoin(thread, Math.min(left, EXIT_CHECK_INTERVAL.toNanos()));
-                } catch (InterruptedException e) {
-                    interrupted = true; // closing must complete; the interrupt is restored below
-                }
-                left = isExiting(thread) ? 0 : deadline - System.nanoTime();
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
-        return threads.stream().noneMatch(thread -> thread.isAlive() && !isExiting(thread));
-    }
-
-    /** A thread in {@code System.exit} never returns, and waits for the shutdown hook that may be closing this runtime. */
-    static boolean isExiting(Thread thread) {
-        return thread.isAlive()
-                && Stream.of(thread.getStackTrace())
-                        .anyMatch(frame -> frame.getClassName().equals("java.lang.Shutdown"));
     }
 
     private void reportStuck(Thread thread) {

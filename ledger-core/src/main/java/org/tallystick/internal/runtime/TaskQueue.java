@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import org.tallystick.internal.runtime.ThreadQuota.Allocation;
 import org.tallystick.internal.runtime.ThreadQuota.Lease;
 import org.tallystick.support.LogScope;
+import org.tallystick.support.Threads;
 
 /**
  * An executor that leases its threads from the {@link HostThreadPool}. Tasks start in submission order. Thread-safe.
@@ -382,7 +383,7 @@ final class TaskQueue implements Executor {
             long now = SystemRuntime.now();
             boolean isLong = now - startedAt >= EXIT_CHECK_NANOS;
             ended = startingWorkers == 0
-                    && others().stream().allMatch(other -> isLong && SystemRuntime.isExiting(other));
+                    && others().stream().allMatch(other -> isLong && Threads.isExiting(other));
             left = deadline - now;
         }
         if (interrupted) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import org.tallystick.internal.codec.JsonText;
+import org.tallystick.codec.JsonText;
 import org.tallystick.internal.codec.TimeFields;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;

@@ -3,7 +3,7 @@ package org.tallystick.internal.sync;
 import java.util.Comparator;
 import java.util.concurrent.Executor;
 import org.tallystick.model.NodeId;
-import org.tallystick.support.internal.CapacityPool;
+import org.tallystick.support.CapacityPool;
 import org.tallystick.support.internal.FairQueue;
 import org.tallystick.support.internal.FairQueue.KeyBacklog;
 

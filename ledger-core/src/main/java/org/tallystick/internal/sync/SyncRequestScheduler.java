@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.runtime.NodeRuntime;
-import org.tallystick.support.internal.CapacityPool;
+import org.tallystick.support.CapacityPool;
 import org.tallystick.support.internal.RateLimit;
 import org.tallystick.support.internal.RateLimiter;
 

@@ -13,7 +13,9 @@ import org.tallystick.internal.schema.Binding;
 import org.tallystick.internal.schema.LabelRenderer;
 import org.tallystick.internal.schema.SchemaEvolution;
 import org.tallystick.internal.schema.SchemaUnion;
+import org.tallystick.internal.schema.Units;
 import org.tallystick.internal.schema.ValueCodec;
+import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.Outcome;
@@ -122,6 +124,19 @@ public final class SchemaDecoder {
      */
     public String describe(RecordValue value, String language) {
         return new LabelRenderer(schema, language, asset -> Optional.empty()).of(value);
+    }
+
+    /** Converts a record to its JSON form in the HTTP API: maps, lists, strings, integers and booleans. */
+    public static Object toPlain(RecordValue value) {
+        return ValueJson.write(value.type(), value);
+    }
+
+    /**
+     * Returns the unit of a record's field, such as {@code EUR/100}. A unit that depends on an enum is resolved with the record's
+     * values. Empty if the field has no unit, or the record does not determine it, as for a token.
+     */
+    public static Optional<String> unitOf(RecordValue owner, RecordType.Field field) {
+        return field.unit().flatMap(unit -> Units.resolve(unit, owner));
     }
 
     /** Decodes a state entry. Returns empty for internal keys, such as index entries. */

@@ -75,7 +75,7 @@ public final class FailureTracker {
         } catch (RuntimeException | Error e) {
             warning = Optional.of(
                     "A background task fails with " + cause.getClass().getName() + ". It is retried.");
-            LOG.warn("a failure of a background task cannot be reported", Throwables.withoutMessages(e));
+            LOG.warn("a failure of a background task cannot be reported", ThrottledLogger.withoutMessages(e));
         }
     }
 

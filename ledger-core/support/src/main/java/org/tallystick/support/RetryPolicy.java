@@ -4,7 +4,6 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
-import org.tallystick.support.internal.Throwables;
 
 /**
  * How long a background task waits after a failure, and how the failure is reported. No policy stops the retries. The functions
@@ -32,7 +31,7 @@ public record RetryPolicy(
 
     /** Returns a policy that reports the first failure, and logs its stack trace without messages. */
     public static RetryPolicy of(Backoff backoff, Function<Throwable, String> warning) {
-        return new RetryPolicy(backoff, warning, failure -> 0, Throwables::withoutMessages);
+        return new RetryPolicy(backoff, warning, failure -> 0, ThrottledLogger::withoutMessages);
     }
 
     /**

@@ -7,7 +7,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.support.internal.Throwables;
 
 /**
  * Collects the health findings of a component's background work: those of its {@link BackgroundTask}s, and one for exceptions
@@ -51,7 +50,7 @@ public final class TaskWarnings implements Thread.UncaughtExceptionHandler {
         try {
             return List.copyOf(source.get());
         } catch (Throwable e) {
-            LOG.debug("the warnings of {} cannot be read", name, Throwables.withoutMessages(e));
+            LOG.debug("the warnings of {} cannot be read", name, ThrottledLogger.withoutMessages(e));
             return List.of("The warnings of " + name + " cannot be read because of "
                     + e.getClass().getName() + ". See the debug log.");
         }

@@ -17,6 +17,8 @@ import org.slf4j.event.Level;
  */
 @Experimental
 public final class ThrottledLogger {
+    private static final int MAX_CAUSES = 8;
+
     private final Logger logger;
     private final Supplier<Optional<LogScope>> scope;
     private final String subject;
@@ -35,6 +37,22 @@ public final class ThrottledLogger {
     /** Like {@link #of(Class)}, for the logger with this name. */
     public static ThrottledLogger of(String name) {
         return new ThrottledLogger(LoggerFactory.getLogger(name), LogScope::current, "");
+    }
+
+    /**
+     * Returns a copy for logging that has only the class names and stack traces of a failure and its first eight causes.
+     * Messages may hold personal data or untrusted text.
+     */
+    public static Throwable withoutMessages(Throwable failure) {
+        return withoutMessages(failure, MAX_CAUSES);
+    }
+
+    private static Throwable withoutMessages(Throwable failure, int causes) {
+        Throwable cause =
+                failure.getCause() == null || causes == 0 ? null : withoutMessages(failure.getCause(), causes - 1);
+        Throwable copy = new RuntimeException(failure.getClass().getName(), cause);
+        copy.setStackTrace(failure.getStackTrace());
+        return copy;
     }
 
     /**

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
-import org.tallystick.support.internal.Throwables;
 
 class FailureTrackerTest {
     private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
@@ -88,7 +87,7 @@ class FailureTrackerTest {
         Exception outer = new IllegalStateException("secret", inner);
         inner.initCause(outer);
 
-        Throwable copy = Throwables.withoutMessages(outer);
+        Throwable copy = ThrottledLogger.withoutMessages(outer);
 
         assertThat(copy.getStackTrace()).isEqualTo(outer.getStackTrace());
         for (Throwable link = copy; link != null; link = link.getCause()) {

@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
+import org.tallystick.codec.JsonText;
 import org.tallystick.contract.store.Content;
 import org.tallystick.contract.store.LogContract;
 import org.tallystick.contract.store.StoreRecords;
 import org.tallystick.fixtures.Postgres;
 import org.tallystick.fixtures.Town;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
 
 /** Runs the guide's queries for one row per log entry, on a single entry and a batch of the maximum size. */

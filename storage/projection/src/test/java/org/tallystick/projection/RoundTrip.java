@@ -25,7 +25,7 @@ import org.tallystick.api.Projection.Filter;
 import org.tallystick.api.Projection.Row;
 import org.tallystick.api.Projection.RowPage;
 import org.tallystick.api.Projection.Selection;
-import org.tallystick.internal.codec.JsonText;
+import org.tallystick.codec.JsonText;
 import org.tallystick.internal.schema.Binding;
 import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.internal.schema.ValueJson;

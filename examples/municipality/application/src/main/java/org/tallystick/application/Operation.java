@@ -3,9 +3,9 @@ package org.tallystick.application;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.tallystick.application.internal.json.TypedJson;
+import org.tallystick.codec.JsonText;
 import org.tallystick.contract.Blob;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
-import org.tallystick.internal.codec.JsonText;
 
 /**
  * A request to an application: a record, sent as JSON to {@code POST /app/NAME}, where NAME is its simple name.

@@ -9,9 +9,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.tallystick.application.Dossiers.Version;
+import org.tallystick.codec.JsonText;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.approvals.ApprovalsContract;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Hash;
 
 /**

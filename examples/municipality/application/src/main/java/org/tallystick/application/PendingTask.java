@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.tallystick.internal.codec.JsonText;
+import org.tallystick.codec.JsonText;
 
 /**
  * An entry of the {@link WorkQueue}: one or more items of one kind that wait for a staff member. It must not contain residents'

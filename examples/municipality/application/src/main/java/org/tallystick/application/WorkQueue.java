@@ -16,7 +16,6 @@ import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.support.ThrottledLogger;
-import org.tallystick.support.internal.Throwables;
 
 /**
  * Collects the work that waits for a staff member: colleagues' orders to approve, and the tasks of the sources registered with
@@ -103,7 +102,7 @@ public final class WorkQueue {
         } catch (LedgerBusyException e) {
             throw e;
         } catch (RuntimeException e) {
-            log.warn("a source of pending tasks failed", Throwables.withoutMessages(e));
+            log.warn("a source of pending tasks failed", ThrottledLogger.withoutMessages(e));
             return List.of(new PendingTask(UNAVAILABLE, "", 1, Optional.empty(), Map.of()));
         }
     }

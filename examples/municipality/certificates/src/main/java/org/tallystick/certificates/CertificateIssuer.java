@@ -14,7 +14,7 @@ import org.tallystick.certificates.contract.CertificateRecords.KeyStatus;
 import org.tallystick.certificates.contract.CertificateRecords.Kind;
 import org.tallystick.certificates.contract.CertificateRecords.Wording;
 import org.tallystick.certificates.contract.CertificateRecords.X509;
-import org.tallystick.internal.codec.JsonText;
+import org.tallystick.codec.JsonText;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;

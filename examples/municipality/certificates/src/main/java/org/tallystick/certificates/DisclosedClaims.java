@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.tallystick.codec.JsonNode;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.JsonNode;
 
 /** Replaces the digests in an SD-JWT with their disclosures, enforcing RFC 9901, section 7.1. */
 final class DisclosedClaims {

@@ -13,10 +13,10 @@ import org.bouncycastle.crypto.signers.HMacDSAKCalculator;
 import org.bouncycastle.math.ec.ECPoint;
 import org.bouncycastle.util.BigIntegers;
 import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.JsonNode;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.codec.JsonNode;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
 
 /** ECDSA on P-256 with SHA-256, as used in JWS. Avoids the JDK's verifier, which accepts signatures that are too short. */

@@ -3,9 +3,9 @@ package org.tallystick.certificates;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Map;
+import org.tallystick.codec.JsonNode;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.JsonNode;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.SafeText;
 

@@ -15,9 +15,9 @@ import org.tallystick.certificates.contract.CertificateRecords.Definition;
 import org.tallystick.certificates.contract.CertificateRecords.Field;
 import org.tallystick.certificates.contract.CertificateRecords.IssuerKey;
 import org.tallystick.certificates.contract.CertificateRecords.KeyTerms;
+import org.tallystick.codec.JsonNode;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.JsonNode;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

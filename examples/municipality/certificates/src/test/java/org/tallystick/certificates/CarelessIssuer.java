@@ -3,9 +3,9 @@ package org.tallystick.certificates;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.tallystick.codec.JsonNode;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.JsonNode;
-import org.tallystick.internal.codec.JsonText;
 
 /** Signs variants of a good SD-JWT VC with its real key, so that a checker meets faults behind a valid signature. */
 record CarelessIssuer(IssuedCertificate good, P256Key secret) {

@@ -24,9 +24,9 @@ import org.tallystick.certificates.contract.CertificateRecords.KeyStatus;
 import org.tallystick.certificates.contract.CertificateRecords.Kind;
 import org.tallystick.certificates.contract.CertificateRecords.ValueType;
 import org.tallystick.certificates.contract.CertificateRecords.Wording;
+import org.tallystick.codec.JsonNode;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.JsonNode;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
 
 class CertificateIssuerTest {

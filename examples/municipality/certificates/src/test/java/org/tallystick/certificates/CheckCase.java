@@ -9,9 +9,9 @@ import org.tallystick.certificates.CertificateHolder.Challenge;
 import org.tallystick.certificates.CertificateVerdict.Shown;
 import org.tallystick.certificates.CertificateVerdict.Status;
 import org.tallystick.certificates.CertificateVerdict.Subject;
+import org.tallystick.codec.JsonNode;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.JsonNode;
-import org.tallystick.internal.codec.JsonText;
 
 /** A text, the circumstances of its check, and the verdict that every checker must give. */
 record CheckCase(

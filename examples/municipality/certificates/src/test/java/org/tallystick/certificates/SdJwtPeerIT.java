@@ -24,9 +24,9 @@ import org.tallystick.certificates.CertificateVerdict.Status;
 import org.tallystick.certificates.CertificateVerdict.Subject;
 import org.tallystick.certificates.contract.CertificateRecords.IssuerKey;
 import org.tallystick.certificates.contract.CertificateRecords.KeyTerms;
+import org.tallystick.codec.JsonNode;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.JsonNode;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
 
 /** The npm package {@code @sd-jwt/sd-jwt-vc} checks our certificates and revocations, and we check its. */
@@ -206,7 +206,7 @@ class SdJwtPeerIT {
 
     private JsonNode result(Object... task) throws Exception {
         JsonNode response = ask(task);
-        assertThat(response.members()).as(response.source()).containsKey("result");
+        assertThat(response.members()).as(JsonText.compact(JsonText.valueOf(response))).containsKey("result");
         return Jws.member(response, "result");
     }
 

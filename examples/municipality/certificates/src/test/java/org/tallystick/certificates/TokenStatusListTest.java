@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.certificates.contract.CertificateRecords;
 import org.tallystick.certificates.contract.CertificateRecords.IssuerKey;
 import org.tallystick.certificates.contract.CertificateRecords.KeyStatus;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
 
 class TokenStatusListTest {

@@ -3,7 +3,7 @@ package org.tallystick.certificates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.tallystick.internal.codec.JsonNode;
+import org.tallystick.codec.JsonNode;
 
 class WalletCodeTest {
     @Test

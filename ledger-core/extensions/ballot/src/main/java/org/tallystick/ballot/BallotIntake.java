@@ -43,7 +43,7 @@ import org.tallystick.contract.group.Group;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.SafeText;
-import org.tallystick.support.internal.CapacityPool;
+import org.tallystick.support.CapacityPool;
 import org.tallystick.support.internal.FairQueue;
 
 /**

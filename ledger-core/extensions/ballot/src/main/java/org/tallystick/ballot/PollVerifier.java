@@ -18,9 +18,9 @@ import org.tallystick.ballot.internal.record.ArchiveEntry;
 import org.tallystick.ballot.internal.record.ArchiveReader;
 import org.tallystick.ballot.internal.record.RecordAudit;
 import org.tallystick.ballot.internal.record.RecordRejected;
-import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.support.Threads;
 
 /**
  * Verifies a poll's election record offline. Supports any Belenios archive of protocol version 1 with the group Ed25519 and
@@ -126,7 +126,7 @@ public final class PollVerifier {
             return new Rejected(e.fault(), e.getMessage());
         } finally {
             workers.shutdownNow();
-            SystemRuntime.joinAll(started, Duration.ofMinutes(1));
+            Threads.joinAll(started, Duration.ofMinutes(1));
         }
     }
 

@@ -26,8 +26,8 @@ import org.tallystick.ballot.internal.record.ArchiveWriter;
 import org.tallystick.ballot.internal.record.BallotEncryptor;
 import org.tallystick.ballot.internal.record.RecordMessages;
 import org.tallystick.ballot.internal.record.RecordRejected;
-import org.tallystick.internal.codec.JsonNode;
-import org.tallystick.internal.codec.JsonText;
+import org.tallystick.codec.JsonNode;
+import org.tallystick.codec.JsonText;
 import org.tallystick.model.Bytes;
 
 /** Records of other programs: each gets its verdict, and a bad one is rejected for its own fault. */

@@ -16,7 +16,7 @@ import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
-import org.tallystick.internal.binding.RecordBinder;
+import org.tallystick.contract.RecordBinder;
 import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;

@@ -41,6 +41,7 @@ import org.tallystick.api.AppendOnlyLog;
 import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Retention;
+import org.tallystick.codec.JsonText;
 import org.tallystick.contract.Added;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Event;
@@ -50,7 +51,6 @@ import org.tallystick.contract.store.LogContract;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.bootstrap.HttpGateway;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

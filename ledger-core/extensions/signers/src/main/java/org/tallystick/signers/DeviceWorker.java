@@ -19,6 +19,7 @@ import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SafeText;
+import org.tallystick.support.Threads;
 import org.tallystick.support.ThrottledLogger;
 
 /**
@@ -230,7 +231,7 @@ final class DeviceWorker {
                 executor.shutdown();
             }
         }
-        if (!SystemRuntime.joinAll(threads, timeout.multipliedBy(2))) {
+        if (!Threads.joinAll(threads, timeout.multipliedBy(2))) {
             log.warn("{} is unresponsive; its thread exits when the call returns", device.name());
         }
     }

@@ -3,7 +3,7 @@ package org.tallystick.signers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.support.OwnerOnlyFile;
 
 /** Reads a PIN or token on demand, so that a change takes effect without a restart. */
 final class SecretFile {

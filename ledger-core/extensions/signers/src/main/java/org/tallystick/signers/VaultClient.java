@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
+import org.tallystick.codec.JsonNode;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.JsonNode;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.crypto.TrustAnchors;
-import org.tallystick.internal.http.TimedExchange;
 import org.tallystick.model.Bytes;
+import org.tallystick.support.TimedExchange;
 
 /**
  * HTTP client for Vault that rereads the token file for each request. Not thread-safe.

@@ -10,8 +10,8 @@ import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
+import org.tallystick.codec.JsonNode;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.JsonNode;
 
 /**
  * Renews the token in a file after a third of its TTL, and warns before the end of its lifetime. All times are by Vault's clock.

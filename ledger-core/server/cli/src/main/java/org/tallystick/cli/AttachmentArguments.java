@@ -1,6 +1,6 @@
 package org.tallystick.cli;
 
-import static org.tallystick.internal.codec.JsonText.object;
+import static org.tallystick.codec.JsonText.object;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.tallystick.api.LedgerAttachments.DepositDraft;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Deposit;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.Deposit.DepositTerms;
 import org.tallystick.contract.PersonalCodec.Part;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.contract.PersonalParts;
 import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;

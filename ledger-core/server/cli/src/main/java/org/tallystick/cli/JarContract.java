@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.tallystick.codec.JsonText;
 import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.code.ContractJar;
 import org.tallystick.internal.code.InvalidCodeException;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.ContractCode;
 
 /**

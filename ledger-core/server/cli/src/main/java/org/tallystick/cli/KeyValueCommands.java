@@ -1,6 +1,6 @@
 package org.tallystick.cli;
 
-import static org.tallystick.internal.codec.JsonText.object;
+import static org.tallystick.codec.JsonText.object;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,6 +19,8 @@ import org.tallystick.api.FinalBlock;
 import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.Ledger;
 import org.tallystick.cli.TallystickCli.Reply;
+import org.tallystick.codec.JsonNode;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Reason;
@@ -28,8 +30,6 @@ import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.KeyValueContract.KeyChanged;
 import org.tallystick.contract.store.StoreRecords;
 import org.tallystick.contract.store.WriteAccess;
-import org.tallystick.internal.codec.JsonNode;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;

@@ -1,6 +1,6 @@
 package org.tallystick.cli;
 
-import static org.tallystick.internal.codec.JsonText.object;
+import static org.tallystick.codec.JsonText.object;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.tallystick.cli.TallystickCli.Reply;
+import org.tallystick.codec.JsonNode;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.internal.code.LoadedCode;
-import org.tallystick.internal.codec.JsonNode;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Hash;

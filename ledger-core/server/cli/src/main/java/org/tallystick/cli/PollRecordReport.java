@@ -13,7 +13,7 @@ import org.tallystick.ballot.contract.PollRecords.Overview;
 import org.tallystick.ballot.contract.PollRecords.Phase;
 import org.tallystick.ballot.contract.PollRecords.QuestionResult;
 import org.tallystick.ballot.contract.model.Question;
-import org.tallystick.internal.codec.JsonText;
+import org.tallystick.codec.JsonText;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.SafeText;
 import org.tallystick.proof.VerificationResult;

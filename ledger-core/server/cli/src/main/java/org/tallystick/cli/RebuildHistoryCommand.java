@@ -11,9 +11,9 @@ import org.tallystick.api.Health;
 import org.tallystick.cli.TallystickCli.Local;
 import org.tallystick.cli.TallystickCli.Remote;
 import org.tallystick.cli.TallystickCli.Reply;
+import org.tallystick.codec.JsonNode;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.JsonNode;
-import org.tallystick.internal.codec.JsonText;
 import picocli.CommandLine.Command;
 
 /** Has the running node rebuild its key history, and shows the progress. The node continues if the command is interrupted. */

@@ -1,6 +1,6 @@
 package org.tallystick.cli;
 
-import static org.tallystick.internal.codec.JsonText.object;
+import static org.tallystick.codec.JsonText.object;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -1,6 +1,6 @@
 package org.tallystick.cli;
 
-import static org.tallystick.internal.codec.JsonText.object;
+import static org.tallystick.codec.JsonText.object;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -23,8 +23,8 @@ import org.slf4j.event.Level;
 import org.tallystick.api.BuildInfo;
 import org.tallystick.cli.internal.log.LogFormat;
 import org.tallystick.cli.internal.log.LogLevels;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;

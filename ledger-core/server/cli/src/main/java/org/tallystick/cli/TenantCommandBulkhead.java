@@ -3,7 +3,7 @@ package org.tallystick.cli;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import org.tallystick.support.internal.CapacityPool;
+import org.tallystick.support.CapacityPool;
 
 /**
  * Bulkhead that limits concurrent commands per tenant. A command continues when its caller is killed, so commands for a hung

@@ -2,7 +2,7 @@ package org.tallystick.cli;
 
 import static org.tallystick.cli.ShowCommands.row;
 import static org.tallystick.cli.ShowCommands.rows;
-import static org.tallystick.internal.codec.JsonText.object;
+import static org.tallystick.codec.JsonText.object;
 
 import java.util.ArrayList;
 import java.util.List;

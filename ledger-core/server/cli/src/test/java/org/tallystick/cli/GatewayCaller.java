@@ -1,6 +1,6 @@
 package org.tallystick.cli;
 
-import static org.tallystick.internal.codec.JsonText.object;
+import static org.tallystick.codec.JsonText.object;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Map;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.gateway.bootstrap.HttpGateway;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
 
 /** Uses a node's public gateway as a script does: with JSON only, and a key of its own. */

@@ -20,9 +20,9 @@ import java.util.Map;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.BuildInfo;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.fixtures.Programs;
-import org.tallystick.internal.codec.JsonText;
 
 /** The log and the metrics of real node processes. */
 class NodeOutputIT extends Terminal {

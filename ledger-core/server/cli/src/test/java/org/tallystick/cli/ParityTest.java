@@ -1,7 +1,7 @@
 package org.tallystick.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.internal.codec.JsonText.object;
+import static org.tallystick.codec.JsonText.object;
 
 import java.io.StringWriter;
 import java.nio.file.Path;

@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.codec.JsonText;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.registry.Versions;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Hash;
 
 @Timeout(300)

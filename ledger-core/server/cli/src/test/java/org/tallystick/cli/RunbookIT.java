@@ -26,8 +26,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.function.Executable;
 import org.tallystick.api.Health.Cause;
+import org.tallystick.codec.JsonText;
 import org.tallystick.fixtures.Programs;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.support.AtomicFiles;
 
 /**

@@ -1,6 +1,6 @@
 package org.tallystick.cli;
 
-import static org.tallystick.internal.codec.JsonText.object;
+import static org.tallystick.codec.JsonText.object;
 
 import java.io.IOException;
 import java.net.URI;
@@ -20,11 +20,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.JsonNode;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.crypto.Signer;
-import org.tallystick.internal.codec.JsonNode;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;

@@ -68,6 +68,9 @@ final class GenesisFactory {
                 builderWithApplication(settings, NodeSettings.DEVELOPMENT_NETWORK, BftEngine.NAME, contracts);
         GenesisFile.save(
                 settings.path(Setting.GENESIS),
-                singleNode(genesis, settings.validator(DEVELOPER), settings.account().publicKey()));
+                singleNode(
+                        genesis,
+                        settings.validator(DEVELOPER),
+                        settings.account().publicKey()));
     }
 }

@@ -42,7 +42,8 @@ record LedgerBuilderFactory(NodeSettings settings) {
 
     /** An existing store also counts: if only the genesis file is missing, a new genesis would not match the store. */
     private boolean hasLedger() {
-        return Files.exists(settings.path(Setting.GENESIS)) || Files.exists(settings.storage().directory());
+        return Files.exists(settings.path(Setting.GENESIS))
+                || Files.exists(settings.storage().directory());
     }
 
     /** Returns the builder of an existing ledger's node on the given resources, which a host's tenants may share. */

@@ -17,11 +17,11 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.bootstrap.HttpGateway;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.crypto.TrustAnchors;
 import org.tallystick.model.Genesis;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.support.Experimental;
+import org.tallystick.support.OwnerOnlyFile;
 
 /**
  * Service provider interface for an application that runs inside the standalone node or the Spring Boot starter. The

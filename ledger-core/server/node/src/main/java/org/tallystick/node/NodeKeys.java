@@ -18,13 +18,13 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.KeyUsageLog;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.crypto.RandomPassphrases;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.signers.DeviceException;
 import org.tallystick.signers.DeviceSigner;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.OwnerOnlyFile;
 
 /**
  * Opens the configured keys from files, HSMs or Vault, and maintains one connection per device key. Methods throw
@@ -110,7 +110,8 @@ final class NodeKeys {
     Identity createAll() {
         Identity identity = createIdentity();
         settings.openOrCreateKey(Setting.ACCOUNT);
-        settings.loadedApplication().ifPresent(loaded -> loaded.application().signers().forEach(loaded::signer));
+        settings.loadedApplication()
+                .ifPresent(loaded -> loaded.application().signers().forEach(loaded::signer));
         return identity;
     }
 

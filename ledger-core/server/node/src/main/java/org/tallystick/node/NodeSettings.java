@@ -30,7 +30,6 @@ import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.AddressBook;
 import org.tallystick.gateway.bootstrap.HttpGateway;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.files.InputFiles;
 import org.tallystick.internal.lifecycle.HostEnvironment;
 import org.tallystick.internal.schema.ValueJson;
@@ -49,6 +48,7 @@ import org.tallystick.signers.DeviceSigner;
 import org.tallystick.spi.storage.Storage;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 import org.tallystick.support.Experimental;
+import org.tallystick.support.OwnerOnlyFile;
 import org.tallystick.support.internal.LocalPaths;
 
 /**

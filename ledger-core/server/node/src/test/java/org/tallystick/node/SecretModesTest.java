@@ -22,8 +22,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.KeyFile;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.crypto.RandomPassphrases;
+import org.tallystick.support.OwnerOnlyFile;
 
 /** Key files and passphrase files follow the same rules for their modes. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no POSIX permissions")

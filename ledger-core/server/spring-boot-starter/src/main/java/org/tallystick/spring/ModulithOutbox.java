@@ -30,7 +30,6 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.internal.runtime.SystemRuntime;
-import org.tallystick.internal.runtime.WallClockDelay;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
@@ -41,6 +40,7 @@ import org.tallystick.support.Backoff;
 import org.tallystick.support.RetryPolicy;
 import org.tallystick.support.TaskWarnings;
 import org.tallystick.support.ThrottledLogger;
+import org.tallystick.support.WallClockDelay;
 
 /**
  * The outbox on Spring Modulith's event publications.

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.tallystick.anchor.server.AnchorExtension;
 import org.tallystick.ballot.server.BallotExtension;
-import org.tallystick.internal.codec.JsonText;
+import org.tallystick.codec.JsonText;
 import org.tallystick.node.NodeExtension;
 import org.tallystick.node.Setting;
 import org.tallystick.relay.server.RelayExtension;

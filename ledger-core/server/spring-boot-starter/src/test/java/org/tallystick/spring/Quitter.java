@@ -7,7 +7,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.tallystick.api.AccountClient;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.support.Threads;
 
 /** An application whose listener ends the process. */
 @ImportAutoConfiguration(LedgerAutoConfiguration.class)
@@ -21,7 +21,7 @@ final class Quitter {
         // This runs after the application has closed, and waits as closing does, but without a limit that would hide a
         // wait.
         SpringApplication.getShutdownHandlers()
-                .add(() -> System.out.println("closed: " + SystemRuntime.joinAll(listener, Duration.ofHours(1))));
+                .add(() -> System.out.println("closed: " + Threads.joinAll(listener, Duration.ofHours(1))));
         System.exit(STATUS);
     }
 

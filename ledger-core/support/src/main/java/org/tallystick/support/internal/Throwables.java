@@ -27,20 +27,4 @@ public final class Throwables {
         }
         return false;
     }
-
-    /**
-     * Returns a copy for logging that has only the class names and stack traces of a failure and its first eight causes.
-     * Messages may hold personal data or untrusted text.
-     */
-    public static Throwable withoutMessages(Throwable failure) {
-        return withoutMessages(failure, MAX_CAUSES);
-    }
-
-    private static Throwable withoutMessages(Throwable failure, int causes) {
-        Throwable cause =
-                failure.getCause() == null || causes == 0 ? null : withoutMessages(failure.getCause(), causes - 1);
-        Throwable copy = new RuntimeException(failure.getClass().getName(), cause);
-        copy.setStackTrace(failure.getStackTrace());
-        return copy;
-    }
 }

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
@@ -170,11 +171,11 @@ class GenesisJsonTest {
 
     @Test
     void depthAndSizeAreBounded() throws MalformedException {
-        StrictJson.parse("[".repeat(16) + "]".repeat(16));
+        JsonText.parse("[".repeat(16) + "]".repeat(16));
         assertRejected("[".repeat(17) + "]".repeat(17), "more than 16 nested objects and lists");
         assertRejected("[".repeat(1_000_000), "more than 16 nested objects and lists");
         String largest = "[" + " ".repeat(GenesisJson.MAX_BYTES - 2) + "]";
-        StrictJson.parse(largest);
+        JsonText.parse(largest);
         assertRejected(largest + " ", "the JSON has more than 4194304 bytes");
         assertRejected("é".repeat(GenesisJson.MAX_BYTES / 2 + 1), "the JSON has more than 4194304 bytes");
     }

@@ -9,7 +9,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.model.AccountId;
-import org.tallystick.support.internal.CapacityPool;
+import org.tallystick.support.CapacityPool;
 
 /**
  * Bulkhead for the accounts that the organisation has admitted. Each account gets at most half of the worker slots not used by

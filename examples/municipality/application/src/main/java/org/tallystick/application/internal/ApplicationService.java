@@ -36,7 +36,6 @@ import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.gateway.WebApplication;
 import org.tallystick.gateway.bootstrap.HttpGateway;
-import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
@@ -46,8 +45,8 @@ import org.tallystick.projection.SqlProjection;
 import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.LogScope;
 import org.tallystick.support.Scheduler;
+import org.tallystick.support.Threads;
 import org.tallystick.support.ThrottledLogger;
-import org.tallystick.support.internal.Throwables;
 
 /** Connects an application to a ledger, a projection and a gateway, and owns its threads. Thread-safe. */
 public final class ApplicationService implements LedgerService, WebApplication {
@@ -274,14 +273,14 @@ public final class ApplicationService implements LedgerService, WebApplication {
         workers.shutdownNow();
         definition.jobs().stop();
         threads.forEach(Thread::interrupt);
-        if (!SystemRuntime.joinAll(List.copyOf(threads), CLOSE_TIMEOUT)) {
+        if (!Threads.joinAll(List.copyOf(threads), CLOSE_TIMEOUT)) {
             LOG.warn("an application handler did not terminate");
         }
         for (AutoCloseable resource : definition.resources()) {
             try {
                 resource.close();
             } catch (Exception e) {
-                LOG.warn("failed to close an application resource", Throwables.withoutMessages(e));
+                LOG.warn("failed to close an application resource", ThrottledLogger.withoutMessages(e));
             }
         }
         kit.lists().database().close();

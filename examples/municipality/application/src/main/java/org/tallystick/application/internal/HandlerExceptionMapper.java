@@ -21,7 +21,6 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 import org.tallystick.support.ThrottledLogger;
-import org.tallystick.support.internal.Throwables;
 
 /**
  * Maps handler exceptions to responses and log entries. Messages of unknown exceptions may contain personal data, so both omit
@@ -55,11 +54,11 @@ final class HandlerExceptionMapper {
             log.about(operation).warn("{} has failed: {}", operation, failure.getMessage());
             return failure;
         } else if (failure instanceof LedgerException) {
-            log.about(operation).warn("the ledger cannot serve {} now", operation, Throwables.withoutMessages(failure));
+            log.about(operation).warn("the ledger cannot serve {} now", operation, ThrottledLogger.withoutMessages(failure));
             return new LedgerBusyException("the ledger is temporarily unavailable");
         }
         return new IllegalStateException(
-                operation + " has failed", Throwables.withoutMessages(failure)); // the gateway logs it
+                operation + " has failed", ThrottledLogger.withoutMessages(failure)); // the gateway logs it
     }
 
     /** A retry does not help, and the message has the remedy and only on-chain data. */
@@ -96,7 +95,7 @@ final class HandlerExceptionMapper {
     void logNotesFailure(Hash order, RuntimeException failure) {
         log.warn(
                 "the notes of an order failed",
-                new LedgerException("the order " + order, Throwables.withoutMessages(failure)));
+                new LedgerException("the order " + order, ThrottledLogger.withoutMessages(failure)));
     }
 
     /** Describes an exception for operators: the message if it contains only on-chain data, otherwise the class. */

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.tallystick.internal.runtime.WallClockDelay;
 import org.tallystick.model.LedgerException;
 import org.tallystick.support.FailureTracker;
+import org.tallystick.support.WallClockDelay;
 
 /**
  * Runs one task per key, round-robin on a single thread. A failing task has its own backoff and warning, so it neither delays

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.model.AccountId;
-import org.tallystick.support.internal.CapacityPool;
+import org.tallystick.support.CapacityPool;
 
 /** Fixed-window rate limiter for one operation: counts calls per minute in total, per origin and per key. Thread-safe. */
 final class OperationRateLimiter {

@@ -3,7 +3,7 @@ package org.tallystick.application.internal;
 import java.util.List;
 import java.util.function.Supplier;
 import org.tallystick.gateway.WebApplication.SignedInCaller;
-import org.tallystick.support.internal.CapacityPool;
+import org.tallystick.support.CapacityPool;
 
 /**
  * Shares permits fairly among caller {@linkplain SignedInCaller#origin origins}, regardless of how many keys each has. Permits

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import org.tallystick.model.AccountId;
-import org.tallystick.support.internal.CapacityPool;
+import org.tallystick.support.CapacityPool;
 import org.tallystick.support.internal.FairQueue;
 
 /**

@@ -3,7 +3,7 @@ package org.tallystick.application.internal;
 import java.util.function.Supplier;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.model.Hash;
-import org.tallystick.support.internal.CapacityPool;
+import org.tallystick.support.CapacityPool;
 
 /** Bulkhead that limits the workers used by all keys of one person, since each sign-in creates a new key. Thread-safe. */
 final class PersonBulkhead {

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.tallystick.application.DossierContract;
 import org.tallystick.application.DossierContract.EnterReading;
-import org.tallystick.internal.runtime.WallClockDelay;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
+import org.tallystick.support.WallClockDelay;
 
 /**
  * Records in the journal which dossiers a staff member views, before the response is sent. Repeated reads of a dossier by the

@@ -14,9 +14,9 @@ import java.util.function.Supplier;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.ResidentSessions;
 import org.tallystick.application.SignedInResident;
-import org.tallystick.internal.runtime.WallClockDelay;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
+import org.tallystick.support.WallClockDelay;
 
 /**
  * The in-memory table of resident sessions. A resident has one session: a new sign-in ends the previous one. When the table is

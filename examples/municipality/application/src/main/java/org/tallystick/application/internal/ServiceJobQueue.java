@@ -9,7 +9,6 @@ import java.util.function.Consumer;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.JobQueue;
 import org.tallystick.support.ThrottledLogger;
-import org.tallystick.support.internal.Throwables;
 
 /** An application's {@link JobQueue}, on threads that no handler needs. Thread-safe. */
 final class ServiceJobQueue implements JobQueue {
@@ -47,7 +46,7 @@ final class ServiceJobQueue implements JobQueue {
             job.accept(ServiceClerk.ofTask(kit));
         } catch (RuntimeException e) {
             if (!threads.isShutdown()) {
-                LOG.warn("an application job failed", Throwables.withoutMessages(e));
+                LOG.warn("an application job failed", ThrottledLogger.withoutMessages(e));
             }
         }
     }

@@ -21,9 +21,9 @@ import org.tallystick.application.Operation;
 import org.tallystick.application.Secrets;
 import org.tallystick.application.mail.MailOperations.EmailAddresses;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.runtime.WallClockDelay;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.support.WallClockDelay;
 
 /** Verifies a recipient's address with a mailed code. The previous address is told of each change. Thread-safe. */
 record AddressVerifier(Kit kit) {

@@ -2,7 +2,7 @@ package org.tallystick.examples.municipality.notary;
 
 import java.time.LocalDate;
 import java.util.List;
-import org.tallystick.support.internal.CapacityPool;
+import org.tallystick.support.CapacityPool;
 
 /** Daily quota in which each origin gets a fair share of the remainder. A restart resets it. Thread-safe. */
 final class NotaryDailyQuota {

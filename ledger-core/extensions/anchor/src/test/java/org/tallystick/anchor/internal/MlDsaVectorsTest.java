@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.tallystick.codec.JsonNode;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.JsonNode;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.testkit.PublishedVectors;
 
 @PublishedVectors.Required

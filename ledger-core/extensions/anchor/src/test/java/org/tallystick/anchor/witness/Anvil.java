@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.tallystick.codec.JsonNode;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.JsonNode;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
 
 /** Foundry's local Ethereum node. It makes blocks only on request, and finalizes all but the last two. */

@@ -41,7 +41,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.attachments.SaltSource;
 import org.tallystick.spi.storage.AttachmentStore;
-import org.tallystick.support.internal.CapacityPool;
+import org.tallystick.support.CapacityPool;
 
 /**
  * This node's attachment access log: one file per day, with fixed-size entries. An index records each day's entry count and the

@@ -15,12 +15,12 @@ import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.internal.code.VersionRewriter;
 import org.tallystick.internal.runtime.ServiceFutures;
-import org.tallystick.internal.runtime.WallClockDelay;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Governance;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Validator;
 import org.tallystick.support.ThrottledLogger;
+import org.tallystick.support.WallClockDelay;
 import org.tallystick.support.internal.Throwables;
 
 /**

@@ -10,9 +10,9 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.Readiness;
 import org.tallystick.contract.members.MembersContract;
-import org.tallystick.internal.runtime.WallClockDelay;
 import org.tallystick.model.PublicKey;
 import org.tallystick.support.ThrottledLogger;
+import org.tallystick.support.WallClockDelay;
 
 /**
  * Submits the readiness statement with which an approved validator joins the validator set after catching up. Before that, it

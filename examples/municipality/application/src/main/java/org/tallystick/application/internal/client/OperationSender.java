@@ -26,12 +26,12 @@ import org.tallystick.application.internal.json.TypedJson;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
-import org.tallystick.internal.http.TimedExchange;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 import org.tallystick.support.Backoff;
+import org.tallystick.support.TimedExchange;
 
 /** Posts operations to a gateway with an access token, retrying with backoff until it gets a response. Thread-safe. */
 public final class OperationSender {

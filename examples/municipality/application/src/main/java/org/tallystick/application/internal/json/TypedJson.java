@@ -2,8 +2,8 @@ package org.tallystick.application.internal.json;
 
 import java.lang.reflect.Type;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.RecordBinder;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
-import org.tallystick.internal.binding.RecordBinder;
 import org.tallystick.model.Amount;
 
 /**

@@ -23,8 +23,8 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Function;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.support.OwnerOnlyFile;
 import org.tallystick.support.ThrottledLogger;
 
 /** OAuth client credentials, with which the application authenticates to the identity provider. Thread-safe. */

@@ -10,7 +10,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.regex.Pattern;
-import org.tallystick.internal.http.TimedExchange;
+import org.tallystick.support.TimedExchange;
 
 /**
  * HTTP client for the identity provider, with timeouts and size limits. Does not follow redirects. Thread-safe.

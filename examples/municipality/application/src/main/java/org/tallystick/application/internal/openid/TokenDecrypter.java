@@ -15,7 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.interfaces.RSAPrivateCrtKey;
 import java.util.Set;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.support.OwnerOnlyFile;
 
 /** Decrypts ID tokens that the provider has signed and then encrypted for this client. Immutable. */
 public final class TokenDecrypter {

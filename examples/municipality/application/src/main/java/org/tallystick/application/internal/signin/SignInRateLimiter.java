@@ -3,7 +3,7 @@ package org.tallystick.application.internal.signin;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.tallystick.model.Hash;
-import org.tallystick.support.internal.CapacityPool;
+import org.tallystick.support.CapacityPool;
 
 /**
  * Rate limiter for sign-ins per user, since each costs the organisation a transaction and some state. Holds one counter per

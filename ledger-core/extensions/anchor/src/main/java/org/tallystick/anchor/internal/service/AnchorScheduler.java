@@ -10,8 +10,8 @@ import org.tallystick.anchor.contract.Anchors.Anchor;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.internal.runtime.ServiceTask;
-import org.tallystick.internal.runtime.WallClockDelay;
 import org.tallystick.model.Amount;
+import org.tallystick.support.WallClockDelay;
 
 /**
  * Creates anchors and publishes their checkpoints. Crash-safe, because progress is read from the ledger.

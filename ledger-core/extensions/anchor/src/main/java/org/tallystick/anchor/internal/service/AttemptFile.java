@@ -5,9 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Bytes;
 import org.tallystick.support.AtomicFiles;
+import org.tallystick.support.OwnerOnlyFile;
 
 /** Persists the pending attempt of one witness. Not thread-safe. */
 final class AttemptFile {

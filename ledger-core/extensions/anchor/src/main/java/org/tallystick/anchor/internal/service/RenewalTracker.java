@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.anchor.contract.Anchors;
 import org.tallystick.api.ChainCursor;
-import org.tallystick.internal.runtime.WallClockDelay;
 import org.tallystick.model.Hash;
+import org.tallystick.support.WallClockDelay;
 
 /**
  * Tracks when time stamps of one kind must be renewed: before the earliest certificate expiry among those that a witness has

@@ -13,8 +13,8 @@ import org.tallystick.anchor.contract.Anchors;
 import org.tallystick.anchor.witness.Witness;
 import org.tallystick.anchor.witness.Witness.Progress;
 import org.tallystick.internal.runtime.ServiceTask;
-import org.tallystick.internal.runtime.WallClockDelay;
 import org.tallystick.model.Bytes;
+import org.tallystick.support.WallClockDelay;
 
 /**
  * Drives one witness to time-stamp the account's latest anchor and renew time stamps, one digest at a time. Each attempt is

@@ -14,11 +14,11 @@ import org.tallystick.ballot.contract.internal.Decryptions;
 import org.tallystick.ballot.contract.internal.KeyCeremony;
 import org.tallystick.ballot.contract.internal.Words;
 import org.tallystick.ballot.contract.model.PollFault;
+import org.tallystick.codec.JsonNode;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.group.Group;
 import org.tallystick.contract.group.Group.Element;
-import org.tallystick.internal.codec.JsonNode;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.SafeText;
 

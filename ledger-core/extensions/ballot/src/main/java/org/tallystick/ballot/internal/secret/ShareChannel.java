@@ -1,7 +1,7 @@
 package org.tallystick.ballot.internal.secret;
 
-import static org.tallystick.internal.codec.JsonText.compact;
-import static org.tallystick.internal.codec.JsonText.object;
+import static org.tallystick.codec.JsonText.compact;
+import static org.tallystick.codec.JsonText.object;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -15,10 +15,10 @@ import org.bouncycastle.util.Arrays;
 import org.tallystick.ballot.contract.internal.KeyCeremony;
 import org.tallystick.ballot.contract.internal.SigmaProof;
 import org.tallystick.ballot.contract.internal.Words;
+import org.tallystick.codec.JsonNode;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.group.Group;
-import org.tallystick.internal.codec.JsonNode;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 

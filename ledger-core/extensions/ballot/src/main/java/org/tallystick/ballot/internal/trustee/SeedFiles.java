@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 import org.tallystick.ballot.internal.secret.TrusteeSeed;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.SecretAccess;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Bytes;
 import org.tallystick.support.AtomicFiles;
 import org.tallystick.support.GitIgnore;
+import org.tallystick.support.OwnerOnlyFile;
 import org.tallystick.support.internal.Interrupts;
 
 /**

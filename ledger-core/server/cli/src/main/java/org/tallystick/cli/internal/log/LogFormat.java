@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.tallystick.api.BuildInfo;
-import org.tallystick.internal.codec.JsonText;
+import org.tallystick.codec.JsonText;
 import org.tallystick.support.LogScope;
 
 /** How the entries of the log are written. */

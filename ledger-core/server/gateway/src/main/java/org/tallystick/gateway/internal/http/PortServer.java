@@ -12,6 +12,7 @@ import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.TransportException;
 import org.tallystick.support.TaskWarnings;
+import org.tallystick.support.Threads;
 
 /** A port's socket, I/O threads, capacity accounting and certificate. Independent of any ledger. Thread-safe. */
 final class PortServer {
@@ -127,6 +128,6 @@ final class PortServer {
         settings.certificate().ifPresent(GatewayCertificate::close);
         List<Thread> ioThreads = socket.close();
         runtime.close();
-        SystemRuntime.joinAll(ioThreads, SystemRuntime.DRAIN_TIMEOUT);
+        Threads.joinAll(ioThreads, SystemRuntime.DRAIN_TIMEOUT);
     }
 }

@@ -1,7 +1,7 @@
 package org.tallystick.gateway.internal.response;
 
 import java.util.Map;
-import org.tallystick.internal.binding.RecordBinder;
+import org.tallystick.contract.RecordBinder;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.NodeId;

@@ -7,7 +7,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 import org.tallystick.internal.runtime.CacheSizes;
 import org.tallystick.internal.runtime.HeapBudget;
-import org.tallystick.support.internal.CapacityPool;
+import org.tallystick.support.CapacityPool;
 
 /**
  * One gateway's fair share of its port's cache capacity. Thread-safe.

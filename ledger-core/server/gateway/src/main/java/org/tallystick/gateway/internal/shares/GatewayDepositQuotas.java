@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 import org.tallystick.model.Hash;
-import org.tallystick.support.internal.CapacityPool;
+import org.tallystick.support.CapacityPool;
 import org.tallystick.support.internal.KeyedRateLimiter;
 import org.tallystick.support.internal.RateLimit;
 

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.tallystick.codec.JsonText;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.RecordContract;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxItems;
 

@@ -20,6 +20,7 @@ import org.tallystick.support.LogScope;
 import org.tallystick.support.RetryPolicy;
 import org.tallystick.support.Scheduler;
 import org.tallystick.support.TaskWarnings;
+import org.tallystick.support.Threads;
 import org.tallystick.support.ThrottledLogger;
 
 /**
@@ -105,7 +106,7 @@ public final class HostExecutors implements AutoCloseable {
     public void close() {
         tasks.forEach(BackgroundTask::close);
         pools.forEach(ExecutorService::shutdown);
-        if (!SystemRuntime.joinAll(List.copyOf(threads), CLOSE_TIMEOUT)) {
+        if (!Threads.joinAll(List.copyOf(threads), CLOSE_TIMEOUT)) {
             LOG.error("a tenant is stuck opening or closing");
         }
     }

@@ -1,6 +1,6 @@
 package org.tallystick.node.internal.tenant;
 
-import static org.tallystick.internal.codec.JsonText.object;
+import static org.tallystick.codec.JsonText.object;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,14 +18,14 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
 import org.tallystick.api.RevertedException;
+import org.tallystick.codec.JsonNode;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.access.AccessContract.Grant;
 import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.contract.governance.Proposal;
-import org.tallystick.internal.codec.JsonNode;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.files.InputFiles;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;

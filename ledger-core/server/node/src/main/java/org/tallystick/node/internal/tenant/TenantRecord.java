@@ -2,9 +2,9 @@ package org.tallystick.node.internal.tenant;
 
 import java.util.Map;
 import java.util.Set;
+import org.tallystick.codec.JsonNode;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.JsonNode;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Hash;
 
 /**

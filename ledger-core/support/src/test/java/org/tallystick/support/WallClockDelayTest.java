@@ -1,4 +1,4 @@
-package org.tallystick.internal.runtime;
+package org.tallystick.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

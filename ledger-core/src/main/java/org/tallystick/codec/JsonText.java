@@ -1,4 +1,4 @@
-package org.tallystick.internal.codec;
+package org.tallystick.codec;
 
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -6,14 +6,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import org.tallystick.codec.MalformedException;
+import org.jspecify.annotations.Nullable;
 import org.tallystick.model.SafeText;
+import org.tallystick.support.Experimental;
 
 /**
  * JSON writer and strict parser. Formatting is deterministic: a value is written on one line if it fits in 100 characters (250
- * for an object without nested objects); otherwise each member or item starts a new line.
+ * for an object without nested objects); otherwise each member or item starts a new line. Thread-safe.
+ *
+ * <p>The parser accepts a subset of RFC 8259, for texts that are signed or hashed. It rejects duplicate names, numbers other than
+ * 64-bit integers, unpaired surrogates, more than 16 levels of nesting, and more than {@link #MAX_BYTES}.
  */
+@Experimental
 public final class JsonText {
+    /** The maximum size of a parsed text, in UTF-8 bytes. */
+    public static final int MAX_BYTES = 4 << 20;
+
     private static final int WIDTH = 100;
     private static final int WIDTH_OF_FLAT = 250;
     private static final int EXPECTED_LENGTH = 256;
@@ -55,13 +63,13 @@ public final class JsonText {
     }
 
     /** Like {@link #print(Object)}, but on one line without spaces. Accepts null. */
-    public static String compact(Object value) {
+    public static String compact(@Nullable Object value) {
         StringBuilder out = new StringBuilder(EXPECTED_LENGTH);
         appendCompact(value, out);
         return out.toString();
     }
 
-    private static void appendCompact(Object value, StringBuilder out) {
+    private static void appendCompact(@Nullable Object value, StringBuilder out) {
         String comma = "";
         if (value instanceof Map<?, ?> members) {
             out.append('{');
@@ -170,7 +178,7 @@ public final class JsonText {
     }
 
     /** Builds an object from alternating names and values, in order. Names with null values are omitted. */
-    public static Map<String, Object> object(Object... namesAndValues) {
+    public static Map<String, Object> object(@Nullable Object... namesAndValues) {
         Map<String, Object> object = new LinkedHashMap<>();
         for (int i = 0; i < namesAndValues.length; i += 2) {
             if (namesAndValues[i + 1] != null) {

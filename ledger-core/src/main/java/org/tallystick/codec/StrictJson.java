@@ -1,4 +1,4 @@
-package org.tallystick.internal.codec;
+package org.tallystick.codec;
 
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -11,16 +11,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.tallystick.codec.MalformedException;
 
 /**
  * A strict parser for a subset of JSON (RFC 8259): no duplicate keys, only 64-bit integers, no unpaired surrogates, no deep
  * nesting, no trailing content. Every error includes the line, column and path.
  */
 final class StrictJson {
-    /** The maximum size of a text, in UTF-8 bytes. */
-    static final int MAX_BYTES = 4 << 20;
-
     /** The maximum nesting of objects and lists. */
     static final int MAX_DEPTH = 16;
 
@@ -46,7 +42,7 @@ final class StrictJson {
 
     /** Parses UTF-8 bytes. */
     static JsonNode parse(byte[] utf8) throws MalformedException {
-        return parse(utf8, MAX_BYTES);
+        return parse(utf8, JsonText.MAX_BYTES);
     }
 
     static JsonNode parse(byte[] utf8, int maxValues) throws MalformedException {
@@ -67,7 +63,7 @@ final class StrictJson {
     }
 
     static JsonNode parse(String text) throws MalformedException {
-        return parse(text, MAX_BYTES);
+        return parse(text, JsonText.MAX_BYTES);
     }
 
     static JsonNode parse(String text, int maxValues) throws MalformedException {
@@ -76,8 +72,8 @@ final class StrictJson {
     }
 
     private static void requireSize(int size) throws MalformedException {
-        if (size > MAX_BYTES) {
-            throw new MalformedException("the JSON has more than " + MAX_BYTES + " bytes");
+        if (size > JsonText.MAX_BYTES) {
+            throw new MalformedException("the JSON has more than " + JsonText.MAX_BYTES + " bytes");
         }
     }
 

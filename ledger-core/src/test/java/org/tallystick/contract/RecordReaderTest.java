@@ -1,4 +1,4 @@
-package org.tallystick.internal.binding;
+package org.tallystick.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

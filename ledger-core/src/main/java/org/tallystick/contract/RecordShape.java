@@ -1,4 +1,4 @@
-package org.tallystick.internal.binding;
+package org.tallystick.contract;
 
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.AnnotatedParameterizedType;
@@ -11,7 +11,6 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.tallystick.contract.Statement;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 

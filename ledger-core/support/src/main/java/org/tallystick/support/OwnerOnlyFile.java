@@ -1,4 +1,4 @@
-package org.tallystick.internal.crypto;
+package org.tallystick.support;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,11 +12,13 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
-import org.tallystick.support.AtomicFiles;
-import org.tallystick.support.ThrottledLogger;
 import org.tallystick.support.internal.FileModes;
 
-/** Bounded reads of secrets and other files that other users must not access. {@link AtomicFiles} writes them. */
+/**
+ * Bounded reads of secrets and other files that other users must not access. {@link AtomicFiles} writes them. Methods block, and
+ * are thread-safe.
+ */
+@Experimental
 public final class OwnerOnlyFile {
     private static final ThrottledLogger LOG = ThrottledLogger.of(OwnerOnlyFile.class);
     private static final int MAX_SECRET_BYTES = 64 << 10;

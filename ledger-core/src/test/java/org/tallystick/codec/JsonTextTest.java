@@ -1,4 +1,4 @@
-package org.tallystick.internal.codec;
+package org.tallystick.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,23 +1,42 @@
-package org.tallystick.internal.codec;
+package org.tallystick.codec;
 
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.text.TextBounds;
+import org.tallystick.support.Experimental;
 
 /**
- * A JSON value with its position in the text, for error messages. The typed accessors reject a value of another type.
- *
- * @param value a String, Long, Boolean, List of nodes, Map from names to nodes, or the null sentinel
+ * A value that {@link JsonText} has parsed, with its position in the text. The typed accessors throw a
+ * {@link MalformedException} with the line, column and path for a value of another type. Thread-safe, as long as no caller
+ * modifies a returned map or list.
  */
-public record JsonNode(String source, int offset, JsonPath path, Object value) {
+@Experimental
+public final class JsonNode {
     private static final int MAX_QUOTE = 80;
+
+    private final String source;
+    private final int offset;
+    private final JsonPath path;
+    private final Object value;
+
+    JsonNode(String source, int offset, JsonPath path, Object value) {
+        this.source = source;
+        this.offset = offset;
+        this.path = path;
+        this.value = value;
+    }
 
     /** Builds an object from values; throws IllegalArgumentException if they are invalid. */
     public interface ValueFactory<T> {
+        /** Returns the object. */
         T create() throws MalformedException;
+    }
+
+    /** Returns a String, Long, Boolean, List of nodes or Map from names to nodes; a placeholder if it {@link #isNull}. */
+    public Object value() {
+        return value;
     }
 
     /** Returns an object's members, which must have exactly the given names. */
@@ -52,10 +71,12 @@ public record JsonNode(String source, int offset, JsonPath path, Object value) {
         return items;
     }
 
+    /** Returns a string. */
     public String text() throws MalformedException {
         return (String) typed(String.class, "a text \"…\"");
     }
 
+    /** Returns a boolean. */
     public boolean booleanValue() throws MalformedException {
         return (Boolean) typed(Boolean.class, "true or false");
     }
@@ -89,6 +110,7 @@ public record JsonNode(String source, int offset, JsonPath path, Object value) {
         return error("expected " + what + ", but found " + describe());
     }
 
+    /** Creates, without throwing, an error at this position. */
     public MalformedException error(String message) {
         return new MalformedException(where() + message);
     }

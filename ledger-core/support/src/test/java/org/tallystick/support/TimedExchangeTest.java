@@ -1,4 +1,4 @@
-package org.tallystick.internal.http;
+package org.tallystick.support;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;

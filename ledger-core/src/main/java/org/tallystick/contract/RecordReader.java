@@ -1,4 +1,4 @@
-package org.tallystick.internal.binding;
+package org.tallystick.contract;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
@@ -19,13 +19,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.tallystick.codec.JsonNode;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.contract.Attachment;
-import org.tallystick.contract.Blob;
-import org.tallystick.contract.Deposit;
-import org.tallystick.internal.binding.RecordShape.Limits;
-import org.tallystick.internal.codec.JsonNode;
-import org.tallystick.internal.codec.JsonText;
+import org.tallystick.contract.RecordShape.Limits;
 import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;

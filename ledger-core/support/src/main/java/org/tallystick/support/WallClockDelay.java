@@ -1,10 +1,17 @@
-package org.tallystick.internal.runtime;
+package org.tallystick.support;
 
 import java.time.Duration;
 import java.time.Instant;
 
-/** A delay measured on a wall clock, which may jump. */
+/**
+ * A delay measured on a wall clock, which may jump.
+ *
+ * @param since when the delay began
+ * @param length how long it lasts
+ */
+@Experimental
 public record WallClockDelay(Instant since, Duration length) {
+    /** A delay that has always elapsed. */
     public static final WallClockDelay NONE = new WallClockDelay(Instant.EPOCH, Duration.ZERO);
 
     /**

@@ -1,4 +1,4 @@
-package org.tallystick.internal.http;
+package org.tallystick.support;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -16,8 +16,9 @@ import java.util.concurrent.TimeoutException;
 /**
  * Enforces an overall timeout on one HTTP exchange. {@link HttpURLConnection} has only per-read timeouts, so a server that
  * trickles bytes would block the caller indefinitely. The exchange therefore runs on a dedicated thread, which the caller can
- * abandon.
+ * abandon. Use one instance for one exchange, and call its other methods from the steps of {@link #run}.
  */
+@Experimental
 public final class TimedExchange {
     private final HttpURLConnection connection;
     private boolean isInRead; // guarded by this; while true, the steps do not touch the connection
@@ -92,7 +93,7 @@ public final class TimedExchange {
         }
     }
 
-    /** Waits for the response headers. */
+    /** Waits for the response headers, and returns the status code. */
     public int status() throws IOException {
         requireNotAbandoned();
         int status = connection.getResponseCode();

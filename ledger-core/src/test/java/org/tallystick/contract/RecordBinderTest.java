@@ -1,4 +1,4 @@
-package org.tallystick.internal.binding;
+package org.tallystick.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -20,12 +20,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.contract.Blob;
-import org.tallystick.contract.Personal;
-import org.tallystick.contract.PersonalCodec;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;

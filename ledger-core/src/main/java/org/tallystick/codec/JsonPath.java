@@ -1,4 +1,4 @@
-package org.tallystick.internal.codec;
+package org.tallystick.codec;
 
 /**
  * The path of a value in a JSON text, for error messages. Rendered lazily, since a string for each of a million values would
@@ -7,7 +7,7 @@ package org.tallystick.internal.codec;
  * @param parent the path of the enclosing object or list; null for the root
  * @param step the name of a member, or the index of an item
  */
-public record JsonPath(JsonPath parent, Object step) {
+record JsonPath(JsonPath parent, Object step) {
     static final JsonPath ROOT = new JsonPath(null, "$");
 
     /** The path of a member of this object. */

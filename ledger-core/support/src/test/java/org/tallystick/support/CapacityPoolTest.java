@@ -1,4 +1,4 @@
-package org.tallystick.support.internal;
+package org.tallystick.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;

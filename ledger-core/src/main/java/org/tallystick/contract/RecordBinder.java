@@ -1,4 +1,4 @@
-package org.tallystick.internal.binding;
+package org.tallystick.contract;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,18 +17,20 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.contract.Blob;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.schema.FieldType.Basic;
+import org.tallystick.support.Experimental;
 
 /**
- * Converts Java records to and from JSON by reflection, in the format that {@link ValueJson} defines for schema values. It also
- * supports a {@link Blob} as Base64. Error messages never include values, which could be personal data. Immutable;
- * keep an instance in a constant, since it caches the reflection metadata.
+ * Converts Java records to and from JSON by reflection, in the format that the HTTP API uses for a contract's values. It also
+ * supports a {@link Blob} as Base64. Error messages never include values, which could be personal data. It is for applications;
+ * contract code cannot use it. Immutable; keep an instance in a constant, since it caches the reflection metadata.
  */
+@Experimental
 public final class RecordBinder {
     private final ClassValue<RecordShape> shapes;
     private final List<CustomWriter<?>> writers;
@@ -110,22 +112,22 @@ public final class RecordBinder {
      *
      * @throws IllegalArgumentException if it contains an unsupported type
      */
-    public String write(Object value) {
+    public String write(@Nullable Object value) {
         return JsonText.compact(toPlain(value));
     }
 
     /** Parses a client's request: enforces the declared size limits, and rejects unknown members. */
-    public Object readStrict(Type type, String json) throws MalformedException {
+    public @Nullable Object readStrict(Type type, String json) throws MalformedException {
         return new RecordReader(shapes, rethrown, parsers, /* isStrict= */ true).read(type, json);
     }
 
     /** Like {@link #readStrict}, for parsed JSON: maps, lists, strings, longs, booleans and null. */
-    public Object fromPlain(Type type, Object plain) throws MalformedException {
+    public @Nullable Object fromPlain(Type type, @Nullable Object plain) throws MalformedException {
         return new RecordReader(shapes, rethrown, parsers, /* isStrict= */ true).fromPlain(type, plain);
     }
 
     /** Parses JSON from an earlier or later version of a record: ignores the size limits and unknown members. */
-    public Object readLenient(Type type, String json) throws MalformedException {
+    public @Nullable Object readLenient(Type type, String json) throws MalformedException {
         return new RecordReader(shapes, rethrown, parsers, /* isStrict= */ false).read(type, json);
     }
 
@@ -137,7 +139,7 @@ public final class RecordBinder {
     }
 
     /** Like {@link #write}, but returns a plain value: maps, lists, strings, numbers, booleans and null. */
-    public Object toPlain(Object value) {
+    public @Nullable Object toPlain(@Nullable Object value) {
         for (CustomWriter<?> writer : writers) {
             if (writer.type().isInstance(value)) {
                 return writer.write(value);

@@ -1,4 +1,4 @@
-package org.tallystick.support.internal;
+package org.tallystick.support;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +21,7 @@ import java.util.Map;
  *
  * @param <K> the owner; {@link Comparable} if a client can choose it, to resist hash flooding
  */
+@Experimental
 public final class CapacityPool<K> {
     /** Counters at zero are kept until there are about this many, so that recurring owners cause no allocation. */
     static final int RETAINED_COUNTERS = 64;
