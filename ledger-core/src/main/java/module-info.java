@@ -58,18 +58,10 @@ module org.tallystick.core {
             org.tallystick.spring,
             org.tallystick.testkit;
     exports org.tallystick.internal.codec to
-            org.tallystick,
-            org.tallystick.anchor,
-            org.tallystick.application,
-            org.tallystick.ballot,
-            org.tallystick.certificates,
             org.tallystick.cli,
             org.tallystick.client,
             org.tallystick.gateway,
             org.tallystick.node,
-            org.tallystick.projection,
-            org.tallystick.signers,
-            org.tallystick.spring,
             org.tallystick.testkit;
     exports org.tallystick.internal.contract to
             org.tallystick.attachments,
@@ -80,10 +72,8 @@ module org.tallystick.core {
             org.tallystick.testkit;
     exports org.tallystick.internal.crypto to
             org.tallystick.anchor,
-            org.tallystick.application,
             org.tallystick.attachments,
             org.tallystick.ballot,
-            org.tallystick.certificates,
             org.tallystick.cli,
             org.tallystick.gateway,
             org.tallystick.node,
@@ -110,9 +100,7 @@ module org.tallystick.core {
             org.tallystick.cli;
     exports org.tallystick.internal.http to
             org.tallystick.anchor,
-            org.tallystick.application,
-            org.tallystick.ballot,
-            org.tallystick.signers;
+            org.tallystick.ballot;
     exports org.tallystick.internal.lifecycle to
             org.tallystick,
             org.tallystick.anchor,
@@ -153,7 +141,6 @@ module org.tallystick.core {
     exports org.tallystick.internal.runtime to
             org.tallystick,
             org.tallystick.anchor,
-            org.tallystick.application,
             org.tallystick.attachments,
             org.tallystick.ballot,
             org.tallystick.cli,
@@ -167,7 +154,6 @@ module org.tallystick.core {
             org.tallystick.storage,
             org.tallystick.testkit;
     exports org.tallystick.internal.schema to
-            org.tallystick.application,
             org.tallystick.cli,
             org.tallystick.gateway,
             org.tallystick.jackson,

@@ -11,7 +11,6 @@ module org.tallystick.support {
     exports org.tallystick.support.internal to
             org.tallystick,
             org.tallystick.anchor,
-            org.tallystick.application,
             org.tallystick.attachments,
             org.tallystick.ballot,
             org.tallystick.cli,

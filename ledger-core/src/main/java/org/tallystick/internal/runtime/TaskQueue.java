@@ -382,8 +382,7 @@ final class TaskQueue implements Executor {
             }
             long now = SystemRuntime.now();
             boolean isLong = now - startedAt >= EXIT_CHECK_NANOS;
-            ended = startingWorkers == 0
-                    && others().stream().allMatch(other -> isLong && Threads.isExiting(other));
+            ended = startingWorkers == 0 && others().stream().allMatch(other -> isLong && Threads.isExiting(other));
             left = deadline - now;
         }
         if (interrupted) {

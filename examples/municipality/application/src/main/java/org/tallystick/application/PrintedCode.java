@@ -5,7 +5,6 @@ import java.util.Locale;
 import java.util.Optional;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -33,9 +32,7 @@ public final class PrintedCode {
 
     /** Generates an unguessable code; see {@link #of} for the kind. */
     public static PrintedCode random(char kind) {
-        byte[] secret = new byte[Hash.SIZE];
-        JdkProvider.random().nextBytes(secret);
-        return of(kind, Hash.of(secret));
+        return of(kind, Secrets.random());
     }
 
     /**

@@ -1,10 +1,10 @@
 package org.tallystick.application;
 
 import java.util.Arrays;
+import org.tallystick.application.internal.system.SystemAdapter;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
 import org.tallystick.crypto.SigningDomain;
-import org.tallystick.internal.crypto.AesGcm;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -40,7 +40,7 @@ public final class Secrets {
 
     /** A random value, for an id or a salt. */
     public static Hash random() {
-        return Hash.of(AesGcm.random(Hash.SIZE));
+        return SystemAdapter.randomHash();
     }
 
     /** Returns the HMAC-SHA256 (RFC 2104) of a text. Prefix the text with its purpose; the prefix {@code kit } is reserved. */

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.Orders.SignedBy;
 import org.tallystick.application.Orders.Summary;
+import org.tallystick.application.internal.system.SystemAdapter;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
-import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.support.ThrottledLogger;
@@ -30,7 +30,7 @@ public final class WorkQueue {
 
     private record TaskSource(Access access, Function<AccountId, List<PendingTask>> tasks) {}
 
-    private final ThrottledLogger log = SystemRuntime.newLogger(WorkQueue.class);
+    private final ThrottledLogger log = SystemAdapter.newLogger(WorkQueue.class);
     private final List<TaskSource> sources = new CopyOnWriteArrayList<>();
     private final Kit kit;
 

@@ -26,7 +26,6 @@ import org.tallystick.contract.Blob;
 import org.tallystick.contract.attachments.AttachmentRecords.AllowReading;
 import org.tallystick.contract.attachments.AttachmentRecords.ReadGrant;
 import org.tallystick.contract.attachments.AttachmentsContract;
-import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -141,7 +140,7 @@ record SharingScenario(KitFixture fixture, List<Club> clubs) {
         allowReadingUntil(Instant.EPOCH);
         assertThatThrownBy(() -> foundAt(RECEIVER, id)).hasCauseInstanceOf(LedgerBusyException.class);
 
-        allowReadingUntil(ValueJson.MAX_DATE);
+        allowReadingUntil(Instant.parse("9999-12-31T23:59:59.999Z"));
         assertThat(foundAt(RECEIVER, id)).contains(MATCH);
     }
 

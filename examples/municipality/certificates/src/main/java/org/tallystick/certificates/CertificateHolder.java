@@ -7,7 +7,6 @@ import java.util.Set;
 import org.tallystick.certificates.contract.CertificateRecords.Field;
 import org.tallystick.certificates.contract.CertificateRecords.Kind;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 
 /** A certificate holder's operations, for either format: selective disclosure and proof of possession. Works offline. */
@@ -38,7 +37,7 @@ public final class CertificateHolder {
         /** Creates a challenge with a random 128-bit nonce. */
         public static Challenge fresh(String audience) {
             byte[] nonce = new byte[RANDOM_BYTES];
-            JdkProvider.random().nextBytes(nonce);
+            RandomBytes.fill(nonce);
             return new Challenge(audience, Jws.base64(Bytes.wrap(nonce)));
         }
     }

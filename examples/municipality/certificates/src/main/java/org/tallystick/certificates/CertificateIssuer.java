@@ -1,6 +1,5 @@
 package org.tallystick.certificates;
 
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
@@ -15,7 +14,6 @@ import org.tallystick.certificates.contract.CertificateRecords.Kind;
 import org.tallystick.certificates.contract.CertificateRecords.Wording;
 import org.tallystick.certificates.contract.CertificateRecords.X509;
 import org.tallystick.codec.JsonText;
-import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -34,7 +32,6 @@ public final class CertificateIssuer {
     private final IssuerKey key;
     private final P256Key secret;
     private final IndexPermutation indexes;
-    private final SecureRandom random = JdkProvider.random();
 
     /**
      * The content of a certificate to be issued.
@@ -148,7 +145,7 @@ public final class CertificateIssuer {
 
     private Bytes salt() {
         byte[] salt = new byte[PaperCode.SALT_BYTES];
-        random.nextBytes(salt);
+        RandomBytes.fill(salt);
         return Bytes.wrap(salt);
     }
 

@@ -9,7 +9,6 @@ import org.bouncycastle.crypto.params.HKDFParameters;
 import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 import org.tallystick.certificates.contract.CertificateRecords.KeyTerms;
 import org.tallystick.certificates.contract.CertificateRecords.X509;
-import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 
 /**
@@ -51,7 +50,7 @@ public final class P256Key {
     /** Generates a random ephemeral key, which exists only in this object. */
     public static P256Key generate() {
         byte[] seed = new byte[MIN_SEED_BYTES];
-        JdkProvider.random().nextBytes(seed);
+        RandomBytes.fill(seed);
         return new P256Key(Bytes.wrap(seed));
     }
 

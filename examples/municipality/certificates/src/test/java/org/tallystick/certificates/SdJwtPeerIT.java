@@ -206,7 +206,9 @@ class SdJwtPeerIT {
 
     private JsonNode result(Object... task) throws Exception {
         JsonNode response = ask(task);
-        assertThat(response.members()).as(JsonText.compact(JsonText.valueOf(response))).containsKey("result");
+        assertThat(response.members())
+                .as(JsonText.compact(JsonText.valueOf(response)))
+                .containsKey("result");
         return Jws.member(response, "result");
     }
 

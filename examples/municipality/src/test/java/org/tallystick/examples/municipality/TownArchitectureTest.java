@@ -29,6 +29,10 @@ class TownArchitectureTest {
     private static final Pattern REJECTION =
             Pattern.compile("\\b(?:require|refusal)\\([^;]*?\"([A-Z][a-z]\\w+)\"\\s*[,)]");
 
+    /** Matches the name of an internal package that is not the town's own. */
+    private static final Pattern LIBRARY_INTERNALS =
+            Pattern.compile("org\\.tallystick\\.(?!application\\.|officefiles\\.)(?:[a-z]\\w*\\.)*internal\\b");
+
     private static List<Path> files(Path folder, String ending) throws IOException {
         try (Stream<Path> all = Files.walk(folder)) {
             return all.filter(file -> file.toString().endsWith(ending)).toList();
@@ -46,6 +50,38 @@ class TownArchitectureTest {
                 .allSatisfy(source -> assertThat(source)
                         .content(StandardCharsets.UTF_8)
                         .doesNotContain("municipality.demo", "node.cluster", "DemoIdentityProvider"));
+    }
+
+    /** The compiler checks this only for a module with a descriptor. */
+    @Test
+    void noModuleUsesAnInternalPackageOfTheLibrary() throws IOException {
+        assertThat(usersOfLibraryInternals("src/main/java")).isEmpty();
+    }
+
+    /** These forge ballots or wire messages, or act as trustees without a node. */
+    @Test
+    void onlyWhiteBoxTestsUseAnInternalPackageOfTheLibrary() throws IOException {
+        assertThat(usersOfLibraryInternals("src/test/java"))
+                .containsExactlyInAnyOrder("AccessSurvey.java", "FalseBallotTest.java", "HarnessPolls.java");
+    }
+
+    private static List<String> usersOfLibraryInternals(String sourceRoot) throws IOException {
+        List<String> names = new ArrayList<>();
+        for (Path module : modules()) {
+            for (Path source : files(module.resolve(sourceRoot), ".java")) {
+                if (LIBRARY_INTERNALS.matcher(Files.readString(source)).find()) {
+                    names.add(source.getFileName().toString());
+                }
+            }
+        }
+        return names;
+    }
+
+    private static List<Path> modules() throws IOException {
+        try (Stream<Path> folders = Files.walk(Path.of("."), 1)) {
+            return folders.filter(folder -> Files.exists(folder.resolve("pom.xml")))
+                    .toList();
+        }
     }
 
     /** A further exception would let staff read the population register without a case and without a record. */

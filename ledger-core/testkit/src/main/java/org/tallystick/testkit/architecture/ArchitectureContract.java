@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.lang.ArchRule;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -21,9 +22,17 @@ public abstract class ArchitectureContract {
         rule.allowEmptyShould(true).check(classes);
     }
 
+    /**
+     * Returns the name of the one class that may take time and randomness from the JDK; none by default. It is for a module outside
+     * the library, with code that has no node's runtime.
+     */
+    protected Optional<String> systemAdapter() {
+        return Optional.empty();
+    }
+
     @Test
     void makesNoBannedCall() {
-        check(classes().should(new BannedCalls()));
+        check(classes().should(new BannedCalls(systemAdapter())));
     }
 
     @Test

@@ -7,6 +7,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -119,20 +120,33 @@ final class BannedCalls extends ArchCondition<JavaClass> {
                     .in(type -> PLUGIN_LOADERS.contains(type.getName()))
                     .instead(LOADING));
 
+    private final Optional<String> systemAdapter;
+
     BannedCalls() {
+        this(Optional.empty());
+    }
+
+    /** @param systemAdapter see {@link ArchitectureContract#systemAdapter} */
+    BannedCalls(Optional<String> systemAdapter) {
         super("avoid what a library must leave to its host and to its runtime");
+        this.systemAdapter = systemAdapter;
     }
 
     @Override
     public void check(JavaClass type, ConditionEvents events) {
         for (JavaAccess<?> access : type.getAccessesFromSelf()) {
             for (Ban ban : BANS) {
-                if (ban.covers(access) && !ban.exempt.test(type)) {
+                if (ban.covers(access) && !ban.exempt.test(type) && !isLeftToAdapter(ban, type)) {
                     events.add(
                             SimpleConditionEvent.violated(type, access.getDescription() + "; instead, " + ban.instead));
                 }
             }
         }
+    }
+
+    private boolean isLeftToAdapter(Ban ban, JavaClass type) {
+        return systemAdapter.equals(Optional.of(type.getName()))
+                && (ban.instead.equals(CLOCK) || ban.instead.equals(RANDOMNESS));
     }
 
     /** Bans members of a type and its subtypes, or of all types of a package when the owner ends with a dot. */

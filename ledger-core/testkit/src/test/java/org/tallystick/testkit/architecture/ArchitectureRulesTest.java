@@ -10,6 +10,7 @@ import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,20 @@ class ArchitectureRulesTest {
         assertThat(OFFENCES)
                 .anySatisfy(found ->
                         assertThat(found).contains("Offender." + offence + "(").contains("; instead, "));
+    }
+
+    @Test
+    void onlyTheSystemAdapterIsExemptAndOnlyForTimeAndRandomness() {
+        List<String> others = OFFENCES.stream()
+                .filter(found ->
+                        !found.contains("NodeRuntime.wallClockMillis") && !found.contains("NodeRuntime.random"))
+                .toList();
+
+        assertThat(violations(new BannedCalls(Optional.of(Offender.class.getName())), Offender.class))
+                .hasSizeLessThan(OFFENCES.size())
+                .isEqualTo(others);
+        assertThat(violations(new BannedCalls(Optional.of(Innocent.class.getName())), Offender.class))
+                .isEqualTo(OFFENCES);
     }
 
     @Test

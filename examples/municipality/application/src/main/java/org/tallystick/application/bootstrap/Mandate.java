@@ -1,6 +1,7 @@
 package org.tallystick.application.bootstrap;
 
 import java.security.interfaces.RSAPublicKey;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +34,6 @@ import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersContract.AdmitAccount;
-import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.NodeId;
@@ -42,6 +42,9 @@ import org.tallystick.node.NodeApplication.Values;
 
 /** Builds the calls of the governance proposal that authorises an organisation to run an application. Not thread-safe. */
 public final class Mandate {
+    /** The latest instant that JSON shows as a date. */
+    private static final Instant NO_EXPIRY = Instant.parse("9999-12-31T23:59:59.999Z");
+
     /** The retention period of a draft that no order adopts: twice the maximum lifetime of an order. */
     public static final int DRAFT_DAYS = 60;
 
@@ -268,6 +271,6 @@ public final class Mandate {
 
     /** The grant does not expire, since the role can be revoked. */
     private static AllowReading reading(Deposit.DataClass dataClass, String role) {
-        return new AllowReading(dataClass, new ReadGrant(role, DossierContract.PURPOSE, ValueJson.MAX_DATE));
+        return new AllowReading(dataClass, new ReadGrant(role, DossierContract.PURPOSE, NO_EXPIRY));
     }
 }

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.tallystick.application.KitOperations.AmountSum;
 import org.tallystick.application.KitOperations.CallTotal;
-import org.tallystick.internal.schema.Units;
 import org.tallystick.model.Amount;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /** Counts calls by name, and sums their amounts by field and unit without overflow. Not thread-safe. */
 final class CallTotals {
@@ -43,9 +43,7 @@ final class CallTotals {
             for (int i = 0; i < record.values().size(); i++) {
                 RecordType.Field field = record.type().fields().get(i);
                 String path = at.field().isEmpty() ? field.name() : at.field() + "." + field.name();
-                String unit = field.unit()
-                        .flatMap(text -> Units.resolve(text, record))
-                        .orElse("");
+                String unit = SchemaDecoder.unitOf(record, field).orElse("");
                 sum(new AmountKey(path, unit), record.values().get(i), sums);
             }
         }

@@ -14,8 +14,8 @@ import org.tallystick.api.SubmitException;
 import org.tallystick.application.DossierContract;
 import org.tallystick.application.Operation;
 import org.tallystick.application.internal.json.TypedJson;
+import org.tallystick.application.internal.system.SystemAdapter;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
-import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
@@ -32,7 +32,7 @@ final class HandlerExceptionMapper {
     /** Revert codes that indicate an incomplete or revoked mandate; these are logged for the operator. */
     private static final Set<String> MANDATE_REVERTS = Set.of("MissingRole", "UnknownClass", "MayNotRead", "NoCustody");
 
-    private final ThrottledLogger log = SystemRuntime.newLogger(HandlerExceptionMapper.class);
+    private final ThrottledLogger log = SystemAdapter.newLogger(HandlerExceptionMapper.class);
 
     /**
      * Returns the exception to pass to the gateway.
@@ -54,7 +54,8 @@ final class HandlerExceptionMapper {
             log.about(operation).warn("{} has failed: {}", operation, failure.getMessage());
             return failure;
         } else if (failure instanceof LedgerException) {
-            log.about(operation).warn("the ledger cannot serve {} now", operation, ThrottledLogger.withoutMessages(failure));
+            log.about(operation)
+                    .warn("the ledger cannot serve {} now", operation, ThrottledLogger.withoutMessages(failure));
             return new LedgerBusyException("the ledger is temporarily unavailable");
         }
         return new IllegalStateException(

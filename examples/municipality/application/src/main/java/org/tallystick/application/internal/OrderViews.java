@@ -32,7 +32,6 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.approvals.ApprovalsContract.StepFailure;
 import org.tallystick.contract.batch.BatchContract.Part;
-import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.Hash;
 import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.decoder.SchemaDecoder;
@@ -153,7 +152,7 @@ record OrderViews(RunningKit kit, OrderStore orders, VersionChanges changes, boo
                 call.contract(),
                 call.call(),
                 value.map(record -> record.type().name()).orElse(""),
-                value.map(record -> ValueJson.write(record.type(), record)),
+                value.map(SchemaDecoder::toPlain),
                 changeOf(order, call, Disclosure.REDACTED));
     }
 

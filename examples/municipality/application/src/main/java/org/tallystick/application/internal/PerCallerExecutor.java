@@ -1,11 +1,14 @@
 package org.tallystick.application.internal;
 
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import org.tallystick.model.AccountId;
 import org.tallystick.support.CapacityPool;
-import org.tallystick.support.internal.FairQueue;
 
 /**
  * Executor with a per-caller concurrency limit, so that one key cannot occupy all workers. Excess tasks queue behind the same
@@ -15,7 +18,7 @@ final class PerCallerExecutor {
 
     private final ExecutorService workers;
     private final CapacityPool<AccountId> running; // guarded by this
-    private final FairQueue<AccountId, Runnable> waiting = new FairQueue<>(); // guarded by this
+    private final Map<AccountId, Queue<Runnable>> waiting = new HashMap<>(); // guarded by this; no queue is empty
 
     PerCallerExecutor(ExecutorService workers, int maxPerCaller) {
         this.workers = workers;
@@ -29,7 +32,7 @@ final class PerCallerExecutor {
      */
     synchronized void execute(AccountId caller, Runnable task) {
         if (!running.hasCapacityFor(caller)) {
-            waiting.add(caller, task);
+            waiting.computeIfAbsent(caller, unused -> new ArrayDeque<>()).add(task);
             return;
         }
         workers.execute(() -> work(caller, task));
@@ -56,12 +59,17 @@ final class PerCallerExecutor {
 
     private synchronized Optional<Runnable> next(AccountId caller) {
         if (workers.isShutdown()) {
-            waiting.truncate(caller, 0);
+            waiting.remove(caller);
         }
-        Runnable task = waiting.poll(caller);
-        if (task == null) {
+        Queue<Runnable> tasks = waiting.get(caller);
+        if (tasks == null) {
             running.release(caller, 1);
+            return Optional.empty();
         }
-        return Optional.ofNullable(task);
+        Runnable task = tasks.remove();
+        if (tasks.isEmpty()) {
+            waiting.remove(caller);
+        }
+        return Optional.of(task);
     }
 }

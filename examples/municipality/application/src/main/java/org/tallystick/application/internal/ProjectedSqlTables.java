@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.SqlTables;
 import org.tallystick.application.SqlTables.RowMapper;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.application.internal.system.SystemAdapter;
 import org.tallystick.model.SafeText;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.support.ThrottledLogger;
@@ -35,7 +35,7 @@ record ProjectedSqlTables(
                 projection,
                 database,
                 new ConcurrentLinkedQueue<>(),
-                SystemRuntime.newLogger(ProjectedSqlTables.class));
+                SystemAdapter.newLogger(ProjectedSqlTables.class));
     }
 
     void index(String table, List<String> columns) {

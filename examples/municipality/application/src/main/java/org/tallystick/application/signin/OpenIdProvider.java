@@ -11,7 +11,7 @@ import org.tallystick.application.internal.openid.ClientCredentials;
 import org.tallystick.application.internal.openid.OpenIdSettings;
 import org.tallystick.application.internal.openid.ProviderHttp;
 import org.tallystick.application.internal.openid.TokenDecrypter;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.application.internal.system.SystemAdapter;
 
 /**
  * An OpenID Connect identity provider, using the authorization code flow with PKCE. The provider is first contacted when a user
@@ -22,7 +22,7 @@ public final class OpenIdProvider implements IdentityProvider {
     private final OpenIdSettings settings;
 
     private OpenIdProvider(OpenIdSettings settings) {
-        this.relyingParty = new RelyingParty(settings, SystemRuntime.CLOCK);
+        this.relyingParty = new RelyingParty(settings, SystemAdapter.CLOCK);
         this.settings = settings;
     }
 

@@ -29,7 +29,7 @@ import org.tallystick.application.internal.openid.OpenIdSettings;
 import org.tallystick.application.internal.openid.ProviderDiscovery;
 import org.tallystick.application.internal.openid.ProviderHttp;
 import org.tallystick.application.internal.signin.SignInFailure;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.application.internal.system.SystemAdapter;
 import org.tallystick.model.SafeText;
 import org.tallystick.support.ThrottledLogger;
 
@@ -44,7 +44,7 @@ final class RelyingParty implements IdentityProvider {
     private final ProviderHttp http;
     private final ProviderDiscovery discovery;
     private final IdTokenVerifier tokenVerifier;
-    private final ThrottledLogger errorLog = SystemRuntime.newLogger(RelyingParty.class);
+    private final ThrottledLogger errorLog = SystemAdapter.newLogger(RelyingParty.class);
     private final Semaphore permits = new Semaphore(MAX_CONCURRENT_REQUESTS);
 
     /** @param clock wall-clock time, which must match the provider's */

@@ -1,12 +1,14 @@
 package org.tallystick.contracts.agreement;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.tallystick.contract.Contract;
-import org.tallystick.internal.code.CodePackager;
-import org.tallystick.internal.code.LoadedCode;
+import org.tallystick.api.LedgerGovernance;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
+import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.ReleasedSchemas;
 import org.tallystick.testkit.SchemaWording;
 
@@ -25,10 +27,12 @@ class AgreementTest {
     void aNodeConstructsItFromCodeThatTheAllowListPasses() {
         Agreement released = new Agreement();
 
-        Contract<?> loaded = LoadedCode.load(CodePackager.of(released));
+        ContractCode code = LedgerGovernance.codeOf(released);
 
-        assertThat(loaded.getClass()).isNotEqualTo(Agreement.class).hasToString(Agreement.class.toString());
-        assertThat(loaded.asRecords().orElseThrow().codec().schema())
-                .isEqualTo(released.codec().schema());
+        // The harness loads it as a node does, and rejects a contract whose id, version or schema is not the declared
+        // one.
+        assertThatNoException().isThrownBy(() -> new ContractTestHarness().startFrom(code));
+        assertThat(code.mainClass()).isEqualTo(Agreement.class.getName());
+        assertThat(code.schema()).isEqualTo(Bytes.utf8(released.codec().schema().toJson()));
     }
 }

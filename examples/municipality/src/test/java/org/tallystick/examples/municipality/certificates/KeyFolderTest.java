@@ -12,14 +12,15 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.certificates.P256Key;
-import org.tallystick.internal.crypto.RandomPassphrases;
 import org.tallystick.model.Bytes;
 
 class KeyFolderTest {
     @TempDir
     Path home;
 
-    private final String passphrase = RandomPassphrases.generate();
+    // in the format that a node generates, which needs no slow key stretching
+    private final String passphrase = "ypeBEsobvcr6wjGzmiPcTaeG7_gUfE5yEY_IZbfY";
+    private final String otherPassphrase = "PiPoFgA5WUoziU9lZOGxNIu9egCI1CxKshzKm-xm";
 
     private KeyFolder folder(String secret) {
         return new KeyFolder(home.resolve("keys"), secret::toCharArray);
@@ -29,7 +30,7 @@ class KeyFolderTest {
     void aFileIsUselessWithoutThePassphrase() {
         Bytes publicKey = folder(passphrase).generate(3).publicKey();
 
-        assertThat(folder(RandomPassphrases.generate()).find(publicKey)).isEmpty();
+        assertThat(folder(otherPassphrase).find(publicKey)).isEmpty();
         assertThat(folder(passphrase).theftsBefore(publicKey)).isEqualTo(3);
     }
 

@@ -23,10 +23,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.internal.json.TypedJson;
+import org.tallystick.application.internal.system.SystemAdapter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
-import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
@@ -80,8 +80,8 @@ public final class OperationSender {
 
     private static <T> T until(Supplier<String> what, Duration retryTimeout, Supplier<Optional<T>> attempt) {
         int failures = 0;
-        long startedAt = SystemRuntime.CLOCK.millis();
-        while (SystemRuntime.CLOCK.millis() - startedAt < retryTimeout.toMillis()
+        long startedAt = SystemAdapter.CLOCK.millis();
+        while (SystemAdapter.CLOCK.millis() - startedAt < retryTimeout.toMillis()
                 && !Thread.currentThread().isInterrupted()) {
             Optional<T> value = attempt.get();
             if (value.isPresent()) {
@@ -120,9 +120,9 @@ public final class OperationSender {
 
     /** Queries a node that has reached a height. After ten seconds any node is accepted, as a restore may have lost that block. */
     String get(String path, long minHeight) {
-        long endMillis = SystemRuntime.CLOCK.millis() + BEHIND_TIMEOUT.toMillis();
+        long endMillis = SystemAdapter.CLOCK.millis() + BEHIND_TIMEOUT.toMillis();
         return request(path, Optional.empty(), http -> {
-            if (SystemRuntime.CLOCK.millis() < endMillis) {
+            if (SystemAdapter.CLOCK.millis() < endMillis) {
                 http.setRequestProperty("ledger-min-height", Long.toString(minHeight));
             }
         });

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.internal.json.TypedJson;
+import org.tallystick.application.internal.system.SystemAdapter;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
@@ -19,7 +20,6 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
-import org.tallystick.internal.crypto.AesGcm;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Fee;
@@ -144,7 +144,7 @@ public final class TransactionSender {
     }
 
     private static long randomBelow(long bound) {
-        return Math.floorMod(Hash.of(AesGcm.random(Hash.SIZE)).word(0), bound);
+        return Math.floorMod(SystemAdapter.randomHash().word(0), bound);
     }
 
     /** The fee limit is derived from the genesis, which the chain id commits to, so a gateway cannot raise it. */

@@ -23,7 +23,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Function;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.application.internal.system.SystemAdapter;
 import org.tallystick.support.OwnerOnlyFile;
 import org.tallystick.support.ThrottledLogger;
 
@@ -97,7 +97,7 @@ public abstract sealed class ClientCredentials {
     public abstract ClientAuthentication authentication(URI tokenEndpoint);
 
     private static final class Reloading extends ClientCredentials {
-        private final ThrottledLogger log = SystemRuntime.newLogger(ClientCredentials.class);
+        private final ThrottledLogger log = SystemAdapter.newLogger(ClientCredentials.class);
         private final Path file;
         private final Function<String, ClientCredentials> parser;
         private ClientCredentials last; // guarded by this

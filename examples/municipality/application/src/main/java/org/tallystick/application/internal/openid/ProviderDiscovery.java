@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.application.internal.system.SystemAdapter;
 import org.tallystick.model.SafeText;
 import org.tallystick.support.ThrottledLogger;
 
@@ -23,7 +23,7 @@ public final class ProviderDiscovery {
     static final Duration CACHE_TTL = Duration.ofMinutes(5);
     static final Duration FAILURE_BACKOFF = Duration.ofSeconds(5);
 
-    private final ThrottledLogger log = SystemRuntime.newLogger(ProviderDiscovery.class);
+    private final ThrottledLogger log = SystemAdapter.newLogger(ProviderDiscovery.class);
     private final URI issuer;
     private final ProviderHttp http;
     private final Clock clock;

@@ -43,7 +43,6 @@ import org.tallystick.examples.municipality.harness.HarnessKit;
 import org.tallystick.examples.municipality.harness.HarnessService;
 import org.tallystick.examples.municipality.harness.TownHarnessLedger;
 import org.tallystick.examples.municipality.lookups.LookupsPart;
-import org.tallystick.internal.crypto.RandomPassphrases;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
@@ -70,7 +69,8 @@ final class HarnessCounter {
     final AccountId colleague = account("second officer");
 
     HarnessCounter(Path keys) {
-        char[] passphrase = RandomPassphrases.generate().toCharArray();
+        // in the format that a node generates, which needs no slow key stretching
+        char[] passphrase = "Ln0sA6lQeuJl7PW1NWiFpTOTogKdJBOU4ncMu7Ym".toCharArray();
         this.folder = new KeyFolder(keys, passphrase::clone);
         ledger.harness().advanceTo(Instant.parse("2027-03-01T09:00:00Z"));
         Mandate mandate = new Mandate(
