@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.tallystick.support.internal.SeededRuns;
 
 class CapacityPoolTest {
 

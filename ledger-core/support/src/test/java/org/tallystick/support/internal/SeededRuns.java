@@ -4,12 +4,12 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /** Runs a property with many seeds. A failure names its seed, which {@code -Dtallystick.seed} repeats. */
-final class SeededRuns {
+public final class SeededRuns {
     private static final int RUNS = 100;
 
     private SeededRuns() {}
 
-    static void check(Consumer<Random> property) {
+    public static void check(Consumer<Random> property) {
         long first = Long.getLong("tallystick.seed", new Random().nextLong());
         for (int run = 0; run < RUNS; run++) {
             long seed = first + run;
