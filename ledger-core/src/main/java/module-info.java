@@ -47,11 +47,6 @@ module org.tallystick.core {
     // Internal to Tallystick's modules. These packages have no compatibility guarantee.
     exports org.tallystick.internal.limiter to // and, at run time, to each loaded contract
             org.tallystick.testkit;
-    exports org.tallystick.internal.binding to
-            org.tallystick.application,
-            org.tallystick.client,
-            org.tallystick.gateway,
-            org.tallystick.jackson;
     exports org.tallystick.internal.chain to
             org.tallystick.testkit;
     exports org.tallystick.internal.code to
@@ -63,18 +58,10 @@ module org.tallystick.core {
             org.tallystick.spring,
             org.tallystick.testkit;
     exports org.tallystick.internal.codec to
-            org.tallystick,
-            org.tallystick.anchor,
-            org.tallystick.application,
-            org.tallystick.ballot,
-            org.tallystick.certificates,
             org.tallystick.cli,
             org.tallystick.client,
             org.tallystick.gateway,
             org.tallystick.node,
-            org.tallystick.projection,
-            org.tallystick.signers,
-            org.tallystick.spring,
             org.tallystick.testkit;
     exports org.tallystick.internal.contract to
             org.tallystick.attachments,
@@ -85,10 +72,8 @@ module org.tallystick.core {
             org.tallystick.testkit;
     exports org.tallystick.internal.crypto to
             org.tallystick.anchor,
-            org.tallystick.application,
             org.tallystick.attachments,
             org.tallystick.ballot,
-            org.tallystick.certificates,
             org.tallystick.cli,
             org.tallystick.gateway,
             org.tallystick.node,
@@ -115,9 +100,7 @@ module org.tallystick.core {
             org.tallystick.cli;
     exports org.tallystick.internal.http to
             org.tallystick.anchor,
-            org.tallystick.application,
-            org.tallystick.ballot,
-            org.tallystick.signers;
+            org.tallystick.ballot;
     exports org.tallystick.internal.lifecycle to
             org.tallystick,
             org.tallystick.anchor,
@@ -158,7 +141,6 @@ module org.tallystick.core {
     exports org.tallystick.internal.runtime to
             org.tallystick,
             org.tallystick.anchor,
-            org.tallystick.application,
             org.tallystick.attachments,
             org.tallystick.ballot,
             org.tallystick.cli,
@@ -172,7 +154,6 @@ module org.tallystick.core {
             org.tallystick.storage,
             org.tallystick.testkit;
     exports org.tallystick.internal.schema to
-            org.tallystick.application,
             org.tallystick.cli,
             org.tallystick.gateway,
             org.tallystick.jackson,

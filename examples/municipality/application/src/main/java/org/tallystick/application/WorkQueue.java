@@ -11,12 +11,11 @@ import java.util.function.Function;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.Orders.SignedBy;
 import org.tallystick.application.Orders.Summary;
+import org.tallystick.application.internal.system.SystemAdapter;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
-import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.support.ThrottledLogger;
-import org.tallystick.support.internal.Throwables;
 
 /**
  * Collects the work that waits for a staff member: colleagues' orders to approve, and the tasks of the sources registered with
@@ -31,7 +30,7 @@ public final class WorkQueue {
 
     private record TaskSource(Access access, Function<AccountId, List<PendingTask>> tasks) {}
 
-    private final ThrottledLogger log = SystemRuntime.newLogger(WorkQueue.class);
+    private final ThrottledLogger log = SystemAdapter.newLogger(WorkQueue.class);
     private final List<TaskSource> sources = new CopyOnWriteArrayList<>();
     private final Kit kit;
 
@@ -103,7 +102,7 @@ public final class WorkQueue {
         } catch (LedgerBusyException e) {
             throw e;
         } catch (RuntimeException e) {
-            log.warn("a source of pending tasks failed", Throwables.withoutMessages(e));
+            log.warn("a source of pending tasks failed", ThrottledLogger.withoutMessages(e));
             return List.of(new PendingTask(UNAVAILABLE, "", 1, Optional.empty(), Map.of()));
         }
     }

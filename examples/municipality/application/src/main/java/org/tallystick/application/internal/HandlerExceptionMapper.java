@@ -14,14 +14,13 @@ import org.tallystick.api.SubmitException;
 import org.tallystick.application.DossierContract;
 import org.tallystick.application.Operation;
 import org.tallystick.application.internal.json.TypedJson;
+import org.tallystick.application.internal.system.SystemAdapter;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
-import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 import org.tallystick.support.ThrottledLogger;
-import org.tallystick.support.internal.Throwables;
 
 /**
  * Maps handler exceptions to responses and log entries. Messages of unknown exceptions may contain personal data, so both omit
@@ -33,7 +32,7 @@ final class HandlerExceptionMapper {
     /** Revert codes that indicate an incomplete or revoked mandate; these are logged for the operator. */
     private static final Set<String> MANDATE_REVERTS = Set.of("MissingRole", "UnknownClass", "MayNotRead", "NoCustody");
 
-    private final ThrottledLogger log = SystemRuntime.newLogger(HandlerExceptionMapper.class);
+    private final ThrottledLogger log = SystemAdapter.newLogger(HandlerExceptionMapper.class);
 
     /**
      * Returns the exception to pass to the gateway.
@@ -55,11 +54,12 @@ final class HandlerExceptionMapper {
             log.about(operation).warn("{} has failed: {}", operation, failure.getMessage());
             return failure;
         } else if (failure instanceof LedgerException) {
-            log.about(operation).warn("the ledger cannot serve {} now", operation, Throwables.withoutMessages(failure));
+            log.about(operation)
+                    .warn("the ledger cannot serve {} now", operation, ThrottledLogger.withoutMessages(failure));
             return new LedgerBusyException("the ledger is temporarily unavailable");
         }
         return new IllegalStateException(
-                operation + " has failed", Throwables.withoutMessages(failure)); // the gateway logs it
+                operation + " has failed", ThrottledLogger.withoutMessages(failure)); // the gateway logs it
     }
 
     /** A retry does not help, and the message has the remedy and only on-chain data. */
@@ -96,7 +96,7 @@ final class HandlerExceptionMapper {
     void logNotesFailure(Hash order, RuntimeException failure) {
         log.warn(
                 "the notes of an order failed",
-                new LedgerException("the order " + order, Throwables.withoutMessages(failure)));
+                new LedgerException("the order " + order, ThrottledLogger.withoutMessages(failure)));
     }
 
     /** Describes an exception for operators: the message if it contains only on-chain data, otherwise the class. */

@@ -1,4 +1,4 @@
-package org.tallystick.support.internal;
+package org.tallystick.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.tallystick.support.internal.SeededRuns;
 
 class CapacityPoolTest {
 
