@@ -16,7 +16,6 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.Projection;
 import org.tallystick.api.RevertedException;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.token.TokenContract;

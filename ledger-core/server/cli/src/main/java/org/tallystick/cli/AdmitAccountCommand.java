@@ -1,7 +1,5 @@
 package org.tallystick.cli;
 
-import org.tallystick.cli.TallystickCli.Remote;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.model.AccountId;
 import org.tallystick.node.internal.AccountAdmission;
 import org.tallystick.node.internal.AccountAdmission.Access;

@@ -13,8 +13,6 @@ import org.tallystick.anchor.SignedNote;
 import org.tallystick.anchor.notary.NotaryProof;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
-import org.tallystick.cli.TallystickCli.Remote;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.files.InputFiles;
 import org.tallystick.model.Bytes;

@@ -15,8 +15,6 @@ import org.tallystick.anchor.contract.Anchors.Entry;
 import org.tallystick.anchor.service.AnchorService;
 import org.tallystick.anchor.witness.WitnessTrust;
 import org.tallystick.api.Ledger;
-import org.tallystick.cli.TallystickCli.Remote;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.internal.code.CodePackager;

@@ -135,7 +135,7 @@ final class CheckProofCommand {
     }
 
     /** Prints what the file proves or why it proves nothing, and returns the exit code. */
-    int run(TallystickCli program) {
+    int run(CommandContext program) {
         try {
             return check(program);
         } catch (LedgerException e) {
@@ -145,12 +145,12 @@ final class CheckProofCommand {
         }
     }
 
-    private static int cannotRun(TallystickCli program, String reason) {
+    private static int cannotRun(CommandContext program, String reason) {
         program.printFailure("CANNOT_RUN", SafeText.line(reason));
         return CANNOT_RUN;
     }
 
-    private int check(TallystickCli program) throws IOException {
+    private int check(CommandContext program) throws IOException {
         Genesis genesis = GenesisFile.load(genesisFile);
         LightClient client = lightClient(genesis, engineJars, Optional.ofNullable(checkpointFile), recoveries);
         if (trustingDays != null) {
@@ -182,7 +182,7 @@ final class CheckProofCommand {
         return trusted.trustedFor(since, Duration.ofDays(trustingDays));
     }
 
-    private int checkLedgerProof(TallystickCli program, Genesis genesis, LightClient client, Bytes content)
+    private int checkLedgerProof(CommandContext program, Genesis genesis, LightClient client, Bytes content)
             throws IOException, ProofRejectedException {
         AnchoredProof parts;
         try {
@@ -211,7 +211,7 @@ final class CheckProofCommand {
     }
 
     /** If documents are given, the file must be a notary proof, so that an unrelated valid proof cannot appear to cover them. */
-    private int checkNotarized(TallystickCli program, Genesis genesis, LightClient client, Bytes content)
+    private int checkNotarized(CommandContext program, Genesis genesis, LightClient client, Bytes content)
             throws IOException, ProofRejectedException {
         NotaryVerdict verdict = NotaryProof.verify(content, client);
         if (verdict instanceof NotaryVerdict.Unproven unproven) {
@@ -254,7 +254,7 @@ final class CheckProofCommand {
 
     /** Prints the report for a valid proof, the anchor findings and the verdict. */
     private int conclude(
-            TallystickCli program,
+            CommandContext program,
             VerificationResult.Verified verified,
             ProofVerdict ofFacts,
             Optional<AnchorVerdict> anchor,
@@ -285,7 +285,7 @@ final class CheckProofCommand {
         return verdict.exitCode;
     }
 
-    private int reject(TallystickCli program, String reason, String message) {
+    private int reject(CommandContext program, String reason, String message) {
         program.printFailure(
                 "REFUSED", SafeText.line("Rejected. " + file + " proves nothing (" + reason + "): " + message + "."));
         return REFUSED;

@@ -12,9 +12,6 @@ import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.tallystick.api.LedgerGovernance;
-import org.tallystick.cli.TallystickCli.Local;
-import org.tallystick.cli.TallystickCli.Remote;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.crypto.JdkProvider;
@@ -55,7 +52,7 @@ final class CodeCommands {
         private List<Path> jars;
 
         @Override
-        public Reply run(TallystickCli program) throws IOException {
+        public Reply run(CommandContext program) throws IOException {
             List<ContractCode> packaged = jarOptions.packageAll(jars);
             return Reply.ok(packaged.stream().map(CodeCommands::line).collect(Collectors.joining("\n")))
                     .with("contracts", packaged.stream().map(CodeCommands::json).toList());

@@ -53,7 +53,7 @@ final class CommandCatalog {
                     "Prove to third parties",
                     ProveCommand.class,
                     CheckProofCommand.class,
-                    StoreCommands.WriteCheckpoint.class,
+                    CheckpointCommand.class,
                     AnchorCommands.class),
             new Task(
                     "Govern the network",

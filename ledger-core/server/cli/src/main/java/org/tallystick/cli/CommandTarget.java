@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** The target of commands on the control socket: a single node, a multi-tenant host or a development network. */
-sealed interface CommandTarget permits RunningNode, RunningHost, RunningDevnet {
+interface CommandTarget {
     /**
      * Returns the ledger that a command acts on, or throws with a usage hint.
      *

@@ -16,8 +16,6 @@ import java.util.stream.Stream;
 import org.tallystick.api.LedgerAttachments.DepositDraft;
 import org.tallystick.api.QueryResult;
 import org.tallystick.api.SubmitResult;
-import org.tallystick.cli.TallystickCli.Remote;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Deposit;
 import org.tallystick.contract.batch.BatchContract;
@@ -337,7 +335,7 @@ final class ContractCommands {
         private NewAccountOption newAccount;
 
         @CommandLine.ParentCommand
-        private TallystickCli program;
+        private CommandContext program;
 
         @Parameters(
                 paramLabel = PARAM_LABEL,

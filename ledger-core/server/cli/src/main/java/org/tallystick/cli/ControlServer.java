@@ -50,7 +50,7 @@ public final class ControlServer implements LedgerService {
             ServerSocketChannel opened = ControlSocket.listen(settings);
             socket = opened;
             threads.submit(() -> {
-                ControlSocket.serve(opened, target, threads);
+                ControlSocket.serve(opened, target, TallystickCli::executeAt, threads);
                 return null;
             });
         } catch (IOException | SettingException | UnsupportedOperationException e) {

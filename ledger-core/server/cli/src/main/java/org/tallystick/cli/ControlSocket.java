@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -98,8 +97,9 @@ final class ControlSocket {
     }
 
     /** Serves commands until the socket is closed. */
-    static void serve(ServerSocketChannel server, CommandTarget node) throws InterruptedException {
-        serve(server, node, task -> commandThread(task).start());
+    static void serve(ServerSocketChannel server, CommandTarget node, CommandInterpreter interpreter)
+            throws InterruptedException {
+        serve(server, node, interpreter, task -> commandThread(task).start());
     }
 
     static Thread commandThread(Runnable task) {
@@ -109,7 +109,8 @@ final class ControlSocket {
     }
 
     /** @param threads runs each command at once, on a thread of its own */
-    static void serve(ServerSocketChannel server, CommandTarget node, Executor threads) throws InterruptedException {
+    static void serve(ServerSocketChannel server, CommandTarget node, CommandInterpreter interpreter, Executor threads)
+            throws InterruptedException {
         Semaphore freeSlots = new Semaphore(node instanceof RunningHost ? MAX_COMMANDS_PER_HOST : MAX_COMMANDS);
         ThrottledLogger log = LOG.forAnyThread(System::nanoTime);
         while (server.isOpen()) {
@@ -117,7 +118,7 @@ final class ControlSocket {
                 if (!freeSlots.tryAcquire(RETRY_MS, TimeUnit.MILLISECONDS)) {
                     continue;
                 }
-                handleAsync(server.accept(), node, freeSlots, threads);
+                handleAsync(server.accept(), node, interpreter, freeSlots, threads);
             } catch (ClosedChannelException e) {
                 return;
             } catch (IOException | OutOfMemoryError e) { // out of file descriptors or memory; the node keeps running
@@ -128,11 +129,16 @@ final class ControlSocket {
         }
     }
 
-    private static void handleAsync(SocketChannel client, CommandTarget node, Semaphore freeSlots, Executor threads)
+    private static void handleAsync(
+            SocketChannel client,
+            CommandTarget node,
+            CommandInterpreter interpreter,
+            Semaphore freeSlots,
+            Executor threads)
             throws IOException {
         Runnable task = () -> {
             try {
-                handle(client, node);
+                handle(client, node, interpreter);
             } finally {
                 freeSlots.release();
             }
@@ -144,7 +150,7 @@ final class ControlSocket {
         }
     }
 
-    private static void handle(SocketChannel client, CommandTarget node) {
+    private static void handle(SocketChannel client, CommandTarget node, CommandInterpreter interpreter) {
         try (client) {
             client.write(ByteBuffer.allocate(1)); // the greeting
             DataInputStream input = new DataInputStream(Channels.newInputStream(client));
@@ -156,8 +162,8 @@ final class ControlSocket {
             String[] args = ((List<?>) JsonText.valueOf(request.get(2))).toArray(String[]::new);
             StringWriter out = new StringWriter();
             StringWriter err = new StringWriter();
-            TallystickCli program = new TallystickCli(files, Map.of(), out, err, Optional.of(node));
-            int code = withHeartbeat(client, HEARTBEAT_INTERVAL, () -> program.execute(args));
+            int code =
+                    withHeartbeat(client, HEARTBEAT_INTERVAL, () -> interpreter.execute(node, files, out, err, args));
             Channels.newOutputStream(client).write(encode(List.of(code, out, err)));
             client.shutdownOutput();
         } catch (IOException | MalformedException | InterruptedException e) {
@@ -240,7 +246,7 @@ final class ControlSocket {
                 if (System.nanoTime() - startNanos >= startupTimeout.toNanos()) {
                     Path directory = settings.path(Setting.DIRECTORY);
                     throw Exit.NOT_READY.because(
-                            DevnetDirectory.startAdvice(directory)
+                            DevnetLocator.startAdvice(directory)
                                     .orElse(
                                             "no node of this user runs in " + directory
                                                     + "; start it with tallystick run, or name its directory with -d. If it is still starting, its log shows the progress"));

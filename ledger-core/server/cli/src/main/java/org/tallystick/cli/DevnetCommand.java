@@ -13,9 +13,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.tallystick.cli.TallystickCli.Local;
-import org.tallystick.cli.TallystickCli.OnDevnet;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
@@ -39,9 +36,6 @@ import picocli.CommandLine.ScopeType;
             DevnetCommand.AddNode.class
         })
 final class DevnetCommand implements Local {
-    /** The option of {@code start} for a loss code, which {@code run} also passes on. */
-    static final String DECLARE_LOSS = "--declare-loss";
-
     /** One each for the control socket, the start, the jar, the load and the feed. */
     private static final int THREADS = 5;
 
@@ -78,7 +72,7 @@ final class DevnetCommand implements Local {
     private final CompletableFuture<Reply> end = new CompletableFuture<>();
 
     @Override
-    public Reply run(TallystickCli program) throws Exception {
+    public Reply run(CommandContext program) throws Exception {
         requireValidOptions(program);
         program.superviseUntil(() -> end.complete(
                 checks ? Reply.of(Exit.FAILED, "The check was interrupted.") : Reply.ok("The devnet has stopped.")));
@@ -120,11 +114,11 @@ final class DevnetCommand implements Local {
                 .build());
     }
 
-    private void requireValidOptions(TallystickCli program) throws IOException {
+    private void requireValidOptions(CommandContext program) throws IOException {
         if (program.tenant().isPresent()) {
             throw Exit.USAGE.because("this command takes no --tenant");
-        } else if (nodeCount != null && (nodeCount < 1 || nodeCount > DevnetDirectory.MAX_NODES)) {
-            throw Exit.USAGE.because("--nodes is from 1 to " + DevnetDirectory.MAX_NODES + ", not " + nodeCount);
+        } else if (nodeCount != null && (nodeCount < 1 || nodeCount > DevnetLocator.MAX_NODES)) {
+            throw Exit.USAGE.because("--nodes is from 1 to " + DevnetLocator.MAX_NODES + ", not " + nodeCount);
         } else if (jar != null && !Files.isRegularFile(jar)) {
             throw Exit.USAGE.because("there is no file " + jar + "; build your contracts, and name their jar");
         } else if (engine != null
@@ -145,8 +139,7 @@ final class DevnetCommand implements Local {
                 : jarOptions.packageAll(List.of(jar)).stream()
                         .map(ContractRef::of)
                         .toList();
-        int defaultCount =
-                Math.min(DevnetDirectory.MAX_NODES, chosen.faultModel().defaultClusterSize());
+        int defaultCount = Math.min(DevnetLocator.MAX_NODES, chosen.faultModel().defaultClusterSize());
         directory.create(nodeCount == null ? defaultCount : nodeCount, chosen, engineJars.jars(), contracts);
     }
 
@@ -165,13 +158,13 @@ final class DevnetCommand implements Local {
     }
 
     /** Everything that may block runs on other threads, so that a signal takes effect at once. */
-    private Reply supervise(TallystickCli program, DevnetDirectory directory, boolean isNew, Consumer<String> events)
+    private Reply supervise(CommandContext program, DevnetDirectory directory, boolean isNew, Consumer<String> events)
             throws IOException, InterruptedException {
         ScheduledExecutorService threads = Executors.newScheduledThreadPool(THREADS, ControlSocket::commandThread);
         try (RunningDevnet devnet = new RunningDevnet(directory, events);
                 ServerSocketChannel control = ControlSocket.listen(directory.settings())) {
             threads.submit(() -> {
-                ControlSocket.serve(control, devnet);
+                program.serve(control, devnet);
                 return null;
             });
             threads.execute(() -> {
@@ -189,7 +182,7 @@ final class DevnetCommand implements Local {
     }
 
     /** A resumed network keeps running after a problem, since its repair may need the nodes. */
-    private void start(TallystickCli program, RunningDevnet devnet, boolean isNew, ScheduledExecutorService threads)
+    private void start(CommandContext program, RunningDevnet devnet, boolean isNew, ScheduledExecutorService threads)
             throws IOException, InterruptedException {
         String headline = devnet.startAll(!isNew && !checks);
         DevnetFeed feed = new DevnetFeed(devnet);
@@ -239,7 +232,7 @@ final class DevnetCommand implements Local {
         private List<String> names;
 
         @Option(
-                names = DECLARE_LOSS,
+                names = DevnetLocator.DECLARE_LOSS,
                 paramLabel = "CODES",
                 description = "Declare a store lost, as a remedy tells you.")
         private String lossCodes;

@@ -53,22 +53,11 @@ import org.tallystick.support.internal.FileModes;
  * does, and a node once its card does. Thread-safe.
  */
 final class DevnetDirectory implements AutoCloseable {
-    static final int MAX_NODES = 16;
-
     /** The accounts that hold the demo token. */
     static final List<String> ACCOUNTS = List.of("alice", "bob");
 
-    /** The environment variable that names the directory for the subcommands of {@code devnet}. */
-    static final String VARIABLE = "TALLYSTICK_DEVNET";
-
-    /** The script that runs the CLI. */
-    static final String LAUNCHER = "tallystick";
-
-    private static final String LOCK_FILE = "devnet.lock";
     private static final String ACCOUNTS_DIRECTORY = "accounts";
     private static final String NETWORK = "devnet";
-    private static final String NODE_PREFIX = "node";
-    private static final Pattern NODE_NAME = Pattern.compile(NODE_PREFIX + "[1-9][0-9]?");
     private static final String LOOPBACK = "127.0.0.1:";
     private static final Pattern LOOPBACK_ADDRESS = Pattern.compile(Pattern.quote(LOOPBACK) + "[0-9]{1,5}\\b");
     private static final int FIRST_GATEWAY_PORT = 8640;
@@ -91,12 +80,12 @@ final class DevnetDirectory implements AutoCloseable {
         DevnetJvm.requireEncodable(path.toString(), WindowsText.systemCodePage());
         if (given.isEmpty()) { // fails if another user has taken the name
             Files.createDirectory(path);
-        } else if (Files.exists(path) && !isDevnet(path) && !DirectoryOwner.isUnused(path)) {
+        } else if (Files.exists(path) && !DevnetLocator.isDevnet(path) && !DirectoryOwner.isUnused(path)) {
             throw Exit.USAGE.because(path + " is in use for something else; name a new or empty directory");
         }
         DirectoryOwner.makePrivate(path);
-        FileChannel lock =
-                FileChannel.open(path.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileChannel lock = FileChannel.open(
+                path.resolve(DevnetLocator.LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (!AtomicFileWriter.tryLock(lock)) {
             lock.close();
             throw Exit.IN_USE.because("a devnet runs in " + path + " already; stop it, or name another directory");
@@ -108,10 +97,10 @@ final class DevnetDirectory implements AutoCloseable {
 
     private static boolean isOwnEntry(String name) {
         return Stream.of(
-                        LOCK_FILE,
-                        LAUNCHER,
+                        DevnetLocator.LOCK_FILE,
+                        DevnetLocator.LAUNCHER,
                         TestNetworkWriter.GENESIS_FILE,
-                        NODE_PREFIX,
+                        DevnetLocator.NODE_PREFIX,
                         DevnetInstructions.QUERY_FILE,
                         DevnetJvm.ARGUMENT_FILE,
                         "control",
@@ -125,105 +114,8 @@ final class DevnetDirectory implements AutoCloseable {
         return Path.of(System.getProperty("java.io.tmpdir"), "devnet-" + suffix);
     }
 
-    private static boolean isDevnet(Path path) {
-        return Files.exists(path.resolve(LOCK_FILE));
-    }
-
-    /** Returns the settings that lead to the control socket of the devnet that a subcommand addresses. */
-    static NodeSettings findRunning(TallystickCli program) throws InterruptedException {
-        Path path = addressedBy(program);
-        if (!isDevnet(path)) {
-            throw Exit.USAGE.because(path + " is not a devnet's directory; name the one that devnet printed with -d");
-        }
-        if (!isRunning(path)) {
-            throw Exit.NOT_READY.because(resumeAdvice(path));
-        }
-        return settingsIn(path);
-    }
-
-    /** Whether a process answers at the control socket of a devnet's or a node's directory. */
-    static boolean isRunning(Path directory) throws InterruptedException {
-        try {
-            ControlSocket.awaitGreeting(ControlSocket.address(settingsIn(directory)), ControlSocket.GREETING_TIMEOUT)
-                    .close();
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
-    private static String resumeAdvice(Path devnet) {
-        return "the devnet is not running; resume it with tallystick devnet -d " + Shell.LOCAL.quote(devnet.toString());
-    }
-
-    /** Returns the devnet that a node's directory belongs to. Throws if that devnet has no such directory. */
-    static Optional<Path> devnetOf(Path node) {
-        Path path = node.toAbsolutePath().normalize();
-        if (path.getParent() == null || !isDevnet(path.getParent())) {
-            return Optional.empty();
-        } else if (!Files.exists(path)) {
-            throw Exit.USAGE.because(
-                    "the devnet has no node " + nameOf(path) + "; name one of its nodes, as in -d " + NODE_PREFIX + 1);
-        }
-        return Optional.of(path.getParent()).filter(devnet -> isNodeName(nameOf(path)));
-    }
-
-    static boolean isNodeName(String name) {
-        return NODE_NAME.matcher(name).matches();
-    }
-
-    /** Returns the node for a command that addresses a devnet instead of one of its nodes: the first that runs, if any does. */
-    static Optional<Path> defaultNode(TallystickCli program) throws InterruptedException {
-        Path devnet = addressedBy(program);
-        if (!isDevnet(devnet)
-                || (program.directory().isEmpty() && program.environment().containsKey(Setting.DIRECTORY.variable()))) {
-            return Optional.empty();
-        }
-        for (int number = 1; number <= MAX_NODES; number++) {
-            Path node = devnet.resolve(NODE_PREFIX + number);
-            if (Files.isDirectory(node) && isRunning(node)) {
-                return Optional.of(node);
-            }
-        }
-        return Optional.of(devnet.resolve(NODE_PREFIX + 1));
-    }
-
-    private static Path addressedBy(TallystickCli program) {
-        return program.directory()
-                .orElseGet(() -> program.file(program.environment().getOrDefault(VARIABLE, ".")))
-                .normalize();
-    }
-
-    static String nameOf(Path node) {
-        return String.valueOf(node.toAbsolutePath().normalize().getFileName());
-    }
-
-    /** Returns how to start a node that does not run; empty unless it belongs to a devnet. */
-    static Optional<String> startAdvice(Path node) throws InterruptedException {
-        Optional<Path> devnet = devnetOf(node);
-        if (devnet.isEmpty() || !isRunning(devnet.get())) {
-            return devnet.map(DevnetDirectory::resumeAdvice);
-        }
-        return Optional.of(nameOf(node) + " is not running; start it with " + command("start", List.of(nameOf(node))));
-    }
-
-    /** Returns a subcommand of {@code devnet} as it is typed in the devnet's directory. */
-    static String command(String subcommand, List<String> nodes) {
-        return Shell.LOCAL.localScript(LAUNCHER) + " devnet " + subcommand + " " + String.join(" ", nodes);
-    }
-
-    /** Returns a command for one node as it is typed in the devnet's directory. */
-    static String commandAt(String node, String arguments) {
-        return Shell.LOCAL.localScript(LAUNCHER) + " -d " + node + " " + arguments;
-    }
-
-    /** Returns default settings that locate a directory's control socket. They hold no resources. */
-    static NodeSettings settingsIn(Path directory) {
-        return new NodeSettings("the ", Map.of(Setting.DIRECTORY, directory.toString()));
-    }
-
     NodeSettings settings() {
-        return settingsIn(path);
+        return DevnetLocator.settingsIn(path);
     }
 
     Path path() {
@@ -255,13 +147,13 @@ final class DevnetDirectory implements AutoCloseable {
 
     private List<String> nodeDirectories() throws IOException {
         return AtomicFiles.namesIn(path).stream()
-                .filter(NODE_NAME.asMatchPredicate())
+                .filter(DevnetLocator::isNodeName)
                 .sorted(Comparator.comparingInt(DevnetDirectory::numberOf))
                 .toList();
     }
 
     private static int numberOf(String node) {
-        return Integer.parseInt(node.substring(NODE_PREFIX.length()));
+        return Integer.parseInt(node.substring(DevnetLocator.NODE_PREFIX.length()));
     }
 
     Path cardFile(String node) {
@@ -310,12 +202,12 @@ final class DevnetDirectory implements AutoCloseable {
         }
         Map<String, String> addresses = new LinkedHashMap<>();
         for (int number = 1; number <= validators; number++) {
-            addresses.put(NODE_PREFIX + number, LOOPBACK + ports.reserve());
+            addresses.put(DevnetLocator.NODE_PREFIX + number, LOOPBACK + ports.reserve());
         }
-        List<NodeId> spareNodes = IntStream.rangeClosed(validators + 1, MAX_NODES)
+        List<NodeId> spareNodes = IntStream.rangeClosed(validators + 1, DevnetLocator.MAX_NODES)
                 .filter(number -> !engine.supportsReconfiguration()) // otherwise the governors admit each new node
-                .mapToObj(number ->
-                        new NodeId(derivedKey(passphrase, NODE_PREFIX + number).publicKey()))
+                .mapToObj(number -> new NodeId(derivedKey(passphrase, DevnetLocator.NODE_PREFIX + number)
+                        .publicKey()))
                 .toList();
         // Without governors, only the address book can name the nodes' accounts, of which one issues the demo token.
         String addressBook = addressBook(engine.supportsReconfiguration() ? Set.of() : addresses.keySet());
@@ -334,7 +226,8 @@ final class DevnetDirectory implements AutoCloseable {
     /** Removes what an interrupted creation has left. A node that has run is never removed. */
     private void deleteUnfinishedNetwork() throws IOException {
         for (String node : nodeDirectories()) {
-            if (Files.exists(settingsIn(path.resolve(node)).storage().directory())) {
+            if (Files.exists(
+                    DevnetLocator.settingsIn(path.resolve(node)).storage().directory())) {
                 throw Exit.USAGE.because(path.resolve(TestNetworkWriter.GENESIS_FILE) + " is missing; copy it from "
                         + path.resolve(node));
             }
@@ -443,15 +336,15 @@ final class DevnetDirectory implements AutoCloseable {
                 .mapToInt(DevnetDirectory::numberOf)
                 .max()
                 .orElse(0);
-        if (last >= MAX_NODES) {
-            throw Exit.USAGE.because("a devnet has at most " + MAX_NODES + " nodes");
+        if (last >= DevnetLocator.MAX_NODES) {
+            throw Exit.USAGE.because("a devnet has at most " + DevnetLocator.MAX_NODES + " nodes");
         }
         Map<String, String> addresses = new LinkedHashMap<>();
         for (String peer : nodeNames()) {
             Optional.ofNullable(SettingsFile.read(path.resolve(peer)).get(Setting.LISTEN.key()))
                     .ifPresent(address -> addresses.put(peer, address));
         }
-        String name = NODE_PREFIX + (last + 1);
+        String name = DevnetLocator.NODE_PREFIX + (last + 1);
         addresses.put(name, LOOPBACK + ports.reserve());
         String addressBook =
                 SettingsFile.read(path.resolve(nodeNames().get(0))).getOrDefault(Setting.ADDRESS_BOOK.key(), "");
@@ -461,12 +354,12 @@ final class DevnetDirectory implements AutoCloseable {
 
     private void writeLauncher() throws IOException {
         if (Shell.LOCAL == Shell.WINDOWS) {
-            writeText(path.resolve(LAUNCHER + ".cmd"), DevnetJvm.batchFile());
+            writeText(path.resolve(DevnetLocator.LAUNCHER + ".cmd"), DevnetJvm.batchFile());
             AtomicFileWriter.write(path.resolve(DevnetJvm.ARGUMENT_FILE), DevnetJvm.argumentFile());
             writeText(path.resolve(DevnetInstructions.QUERY_FILE), DevnetInstructions.QUERY);
         } else {
-            writeText(path.resolve(LAUNCHER), DevnetJvm.launcherScript(path));
-            FileModes.set(path.resolve(LAUNCHER), "rwx------");
+            writeText(path.resolve(DevnetLocator.LAUNCHER), DevnetJvm.launcherScript(path));
+            FileModes.set(path.resolve(DevnetLocator.LAUNCHER), "rwx------");
         }
     }
 

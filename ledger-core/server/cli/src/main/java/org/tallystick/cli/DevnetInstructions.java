@@ -32,7 +32,7 @@ final class DevnetInstructions {
     /** Holds {@link #QUERY} on Windows, whose shells have no common way to pass quotes. */
     static final String QUERY_FILE = "query.json";
 
-    private static final String CLI = Shell.LOCAL.localScript(DevnetDirectory.LAUNCHER);
+    private static final String CLI = Shell.LOCAL.localScript(DevnetLocator.LAUNCHER);
 
     private final Summary summary;
     private final boolean hasProxy;

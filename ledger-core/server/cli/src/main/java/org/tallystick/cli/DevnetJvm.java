@@ -41,13 +41,21 @@ final class DevnetJvm {
 
     /** Returns the command that runs the node in a directory. The node prints one line of JSON when it listens. */
     static ChildJvm.Command node(Path directory, Optional<String> lossCodes) {
-        ChildJvm.Command command = ChildJvm.command(TallystickCli.class)
+        ChildJvm.Command command = ChildJvm.command(mainClass())
                 .jvmOptions("-Xms64m", "-Xmx512m", "-Xmn32m")
                 .jvmOptions(inheritedOptions())
                 .withoutEnvironment(VARIABLE_PREFIX)
                 .arguments("run", RunCommand.SUPERVISED, "--json", "-d", directory);
         lossCodes.ifPresent(codes -> command.environment(Setting.DECLARE_LOSS.variable(), codes));
         return command;
+    }
+
+    private static Class<?> mainClass() {
+        try {
+            return Class.forName(ProcessConsole.MAIN_CLASS);
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException("the CLI's jar is incomplete", e);
+        }
     }
 
     /** Returns a shell script that runs the CLI, whatever the path and the environment of its caller. */
@@ -61,7 +69,7 @@ final class DevnetJvm {
                 "  [ \"$name\" = " + Setting.DECLARE_LOSS.variable() + " ] || unset \"$name\"",
                 "done",
                 "unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS",
-                "export LC_ALL=C.UTF-8 " + DevnetDirectory.VARIABLE + "=" + Shell.POSIX.quote(devnet.toString()),
+                "export LC_ALL=C.UTF-8 " + DevnetLocator.VARIABLE + "=" + Shell.POSIX.quote(devnet.toString()),
                 "umask 077",
                 "exec " + Shell.POSIX.quote(java()) + " " + words + " \"$@\"\n");
     }
@@ -81,7 +89,7 @@ final class DevnetJvm {
                 "for /f \"delims==\" %%n in ('set " + VARIABLE_PREFIX + " 2^>nul') do if /i not \"%%n\"==\""
                         + Setting.DECLARE_LOSS.variable() + "\" set \"%%n=\"",
                 "for %%n in (JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS) do set \"%%n=\"",
-                "set \"" + DevnetDirectory.VARIABLE + "=%~dp0.\"",
+                "set \"" + DevnetLocator.VARIABLE + "=%~dp0.\"",
                 "set " + WindowsText.ARGUMENTS_VARIABLE + "=%*",
                 isAscii
                         ? "set \"java=" + java().replace("%", "%%") + ".exe\""
@@ -108,7 +116,7 @@ final class DevnetJvm {
 
     private static List<String> javaArguments() {
         List<String> words = new ArrayList<>(inheritedOptions());
-        words.addAll(List.of("-cp", absoluteClassPath(), TallystickCli.class.getName()));
+        words.addAll(List.of("-cp", absoluteClassPath(), ProcessConsole.MAIN_CLASS));
         return words;
     }
 

@@ -77,7 +77,7 @@ final class DevnetNodes implements AutoCloseable {
                 .completeExceptionally(exit.because(name + " has not started (exit code " + code + "): " + reason));
         if (!wasStarting && process.equals(processes.get(name))) {
             events.accept(name + " has exited with code " + code + "; see " + logOf(name) + "\nTo start it: "
-                    + DevnetDirectory.command("start", List.of(name)));
+                    + DevnetLocator.command("start", List.of(name)));
         }
     }
 
@@ -138,7 +138,7 @@ final class DevnetNodes implements AutoCloseable {
         return running().stream()
                 .findFirst()
                 .orElseThrow(() -> Exit.NOT_READY.because(
-                        "no node runs; start one with " + DevnetDirectory.command("start", List.of("NODE"))));
+                        "no node runs; start one with " + DevnetLocator.command("start", List.of("NODE"))));
     }
 
     /** Returns the address of a running node's block explorer, without a trailing slash; empty if it has none. */
@@ -165,8 +165,7 @@ final class DevnetNodes implements AutoCloseable {
     Map<?, ?> execute(String node, List<String> args, List<ContractCode> code) throws InterruptedException {
         List<String> words = new ArrayList<>(List.of("--json"));
         words.addAll(args);
-        NodeSettings socket =
-                sockets.computeIfAbsent(node, name -> DevnetDirectory.settingsIn(directory.resolve(name)));
+        NodeSettings socket = sockets.computeIfAbsent(node, name -> DevnetLocator.settingsIn(directory.resolve(name)));
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int exit = ControlSocket.send(

@@ -30,7 +30,7 @@ record DevnetReadiness(Map<String, Map<?, ?>> statuses) {
                 ? Optional.empty()
                 : Optional.of(
                         "Too few validators run for a quorum, so no transaction becomes final. To start the others: "
-                                + DevnetDirectory.command("start", stopped));
+                                + DevnetLocator.command("start", stopped));
     }
 
     /** Returns a sentence about the first node that cannot finalise, or sees no votes of a running validator. */

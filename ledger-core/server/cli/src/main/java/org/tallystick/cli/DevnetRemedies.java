@@ -31,28 +31,28 @@ record DevnetRemedies(String self) implements LedgerService {
     public String remedy(Health.Finding finding) {
         List<String> missing = finding.cause() == Cause.NO_QUORUM ? othersMissingIn(finding) : List.of();
         if (!missing.isEmpty()) {
-            return "Start the missing validators with `" + DevnetDirectory.command("start", missing)
+            return "Start the missing validators with `" + DevnetLocator.command("start", missing)
                     + "`. For one that is already running, `"
-                    + DevnetDirectory.commandAt(missing.size() == 1 ? missing.get(0) : ANY_NODE, "status")
+                    + DevnetLocator.commandAt(missing.size() == 1 ? missing.get(0) : ANY_NODE, "status")
                     + "` prints the remedy.";
         }
         String subject = finding.peer()
-                .map(peer -> DevnetDirectory.isNodeName(peer) ? peer : ANY_NODE)
+                .map(peer -> DevnetLocator.isNodeName(peer) ? peer : ANY_NODE)
                 .orElse(self);
         String target = finding.peer().isEmpty() && FOR_OTHERS.contains(finding.cause()) ? ANY_NODE : subject;
         return COMMAND.matcher(finding.remedy()).replaceAll(command -> {
             String lossOption =
-                    command.group(1) == null ? "" : " " + DevnetCommand.DECLARE_LOSS + "=" + command.group(1);
+                    command.group(1) == null ? "" : " " + DevnetLocator.DECLARE_LOSS + "=" + command.group(1);
             String typed = command.group(2).equals("run")
-                    ? DevnetDirectory.command("start", List.of(subject)) + lossOption
-                    : DevnetDirectory.commandAt(target, command.group(2));
+                    ? DevnetLocator.command("start", List.of(subject)) + lossOption
+                    : DevnetLocator.commandAt(target, command.group(2));
             return Matcher.quoteReplacement("`" + typed + "`");
         });
     }
 
     private List<String> othersMissingIn(Health.Finding noQuorum) {
         return Stream.of(noQuorum.details().getOrDefault("validators", "").split(", "))
-                .filter(name -> DevnetDirectory.isNodeName(name) && !name.equals(self))
+                .filter(name -> DevnetLocator.isNodeName(name) && !name.equals(self))
                 .sorted()
                 .toList();
     }

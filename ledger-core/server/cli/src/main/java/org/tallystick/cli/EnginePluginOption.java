@@ -41,7 +41,7 @@ final class EnginePluginOption {
     }
 
     /** Makes the jars, if there are any, replace the node's setting {@code engine-jars} for this command. */
-    void applyTo(TallystickCli program) {
+    void applyTo(CommandContext program) {
         List<String> paths = jars().stream().map(Path::toString).toList();
         if (paths.stream().anyMatch(path -> path.contains(","))) {
             throw Exit.USAGE.because("the path of " + NAME + " cannot contain a comma; move or rename the jar");

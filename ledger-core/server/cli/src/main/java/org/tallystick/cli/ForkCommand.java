@@ -12,8 +12,6 @@ import org.tallystick.api.DivergenceEvidence;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
-import org.tallystick.cli.TallystickCli.Remote;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.internal.codec.ReceiptCodec;
 import org.tallystick.internal.crypto.JdkProvider;

@@ -12,8 +12,6 @@ import org.tallystick.api.BlockRange;
 import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.KeyChange;
 import org.tallystick.api.KeyHistory;
-import org.tallystick.cli.TallystickCli.Remote;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.Bytes;

@@ -8,7 +8,6 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallOutcome;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.SubmitResult;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Reason;

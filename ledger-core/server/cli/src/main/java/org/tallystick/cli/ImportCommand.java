@@ -9,8 +9,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.tallystick.cli.TallystickCli.Local;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.store.StoreRecords;
 import org.tallystick.internal.codec.JsonNode;
@@ -55,7 +53,7 @@ abstract class ImportCommand implements Local {
     abstract String checkCommand(String name);
 
     @Override
-    public final Reply run(TallystickCli program) throws IOException {
+    public final Reply run(CommandContext program) throws IOException {
         StoreRecords.requireName(name);
         if (skip < 0) {
             throw Exit.USAGE.because("--skip is at least 0, not " + skip);
@@ -78,7 +76,7 @@ abstract class ImportCommand implements Local {
         return Reply.ok(summary() + ".").with("written", Long.toString(written()));
     }
 
-    private void sendAll(TallystickCli program, LineReader reader, ProgressBar bar)
+    private void sendAll(CommandContext program, LineReader reader, ProgressBar bar)
             throws IOException, InterruptedException, MalformedException {
         long bytes = 0;
         bar.show(0, 0, 0);
@@ -89,7 +87,7 @@ abstract class ImportCommand implements Local {
         }
     }
 
-    private void send(TallystickCli program, LineReader.Chunk chunk)
+    private void send(CommandContext program, LineReader.Chunk chunk)
             throws IOException, InterruptedException, MalformedException {
         List<String> command = new ArrayList<>(List.of(spec.parent().name(), ImportChunkCommand.NAME, "--json"));
         command.addAll(signing.toArguments());

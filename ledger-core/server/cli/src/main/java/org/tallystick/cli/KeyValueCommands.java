@@ -18,7 +18,6 @@ import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.Ledger;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Reason;

@@ -10,8 +10,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.tallystick.api.CallOutcome;
-import org.tallystick.cli.TallystickCli.Remote;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.store.Content;
 import org.tallystick.contract.store.StoreRecords;

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.api.GenesisFile;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
@@ -111,7 +110,7 @@ final class NetworkJoiner {
                 ? Stream.concat(configured.stream(), others).distinct().toList()
                 : split(peers);
         if (!all.equals(configured)) {
-            AtomicFiles.appendLine(settings.file(TallystickCli.FILE), "\npeers=" + String.join(",", all));
+            AtomicFiles.appendLine(settings.file(SettingsFile.NAME), "\npeers=" + String.join(",", all));
         }
         return all;
     }

@@ -16,8 +16,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.api.GenesisFile;
-import org.tallystick.cli.TallystickCli.Local;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.consensus.bft.BftEngine;
@@ -109,7 +107,7 @@ final class NetworkSetupCommands {
         private NetworkJoiner joiner;
 
         @Override
-        public Reply run(TallystickCli program) throws IOException {
+        public Reply run(CommandContext program) throws IOException {
             NodeSettings settings = program.wholeNodeAsOwner();
             if (network.size() > 2 || (network.isEmpty() && joiner.hasOptions())) {
                 throw Exit.USAGE.because("--peers and the --accept options go with one --join GENESIS ID");
@@ -161,8 +159,8 @@ final class NetworkSetupCommands {
             Governor governor =
                     new Governor(name, account, settings.recoveryKey(true).publicKey());
             MemberCard card = new MemberCard(settings.validator(name), governor, reachable);
-            if (!Files.exists(settings.file(TallystickCli.FILE))) {
-                writeText(settings.file(TallystickCli.FILE), SettingsTemplate.of(settings, listenAddress()));
+            if (!Files.exists(settings.file(SettingsFile.NAME))) {
+                writeText(settings.file(SettingsFile.NAME), SettingsTemplate.of(settings, listenAddress()));
             }
             writeText(file, JsonText.print(card.json()));
             String advice = "Send " + file
@@ -232,7 +230,7 @@ final class NetworkSetupCommands {
         private Path out;
 
         @Override
-        public Reply run(TallystickCli program) throws IOException {
+        public Reply run(CommandContext program) throws IOException {
             engineJars.applyTo(program);
             NodeSettings settings = program.settings();
             ConsensusEngine chosen = chosenEngine(settings.engines());
@@ -382,7 +380,7 @@ final class NetworkSetupCommands {
         private NetworkJoiner joiner;
 
         @Override
-        public Reply run(TallystickCli program) throws IOException {
+        public Reply run(CommandContext program) throws IOException {
             NodeSettings settings = program.wholeNodeAsOwner();
             return joiner.join(settings, joiner.verify(settings, file, id));
         }
@@ -415,7 +413,7 @@ final class NetworkSetupCommands {
         private String keySetName;
 
         @Override
-        public Reply run(TallystickCli program) throws IOException {
+        public Reply run(CommandContext program) throws IOException {
             NodeSettings settings = program.settings();
             if (keySetName != null) {
                 return keySet(settings);

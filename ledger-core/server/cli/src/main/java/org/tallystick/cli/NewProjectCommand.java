@@ -15,8 +15,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.tallystick.api.BuildInfo;
-import org.tallystick.cli.TallystickCli.Local;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.internal.code.ClassNames;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -50,7 +48,7 @@ final class NewProjectCommand implements Local {
     private int javaRelease = 17;
 
     @Override
-    public Reply run(TallystickCli program) throws IOException {
+    public Reply run(CommandContext program) throws IOException {
         validate();
         Map<String, String> variables = variables();
         Map<String, String> templates = templatesByPath();

@@ -11,8 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.anchor.notary.NotarizedFile;
 import org.tallystick.anchor.notary.NotaryProof;
-import org.tallystick.cli.TallystickCli.Local;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.files.InputFiles;
@@ -89,7 +87,7 @@ final class NotaryCommands {
         private List<Path> files = new ArrayList<>();
 
         @Override
-        public Reply run(TallystickCli program) throws Exception {
+        public Reply run(CommandContext program) throws Exception {
             Path target = out != null ? out : Path.of(files.get(0) + EXTENSION);
             if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
                 throw new FileAlreadyExistsException(target.toString());
@@ -164,7 +162,7 @@ final class NotaryCommands {
         private boolean provesAgain;
 
         @Override
-        public Reply run(TallystickCli program) throws Exception {
+        public Reply run(CommandContext program) throws Exception {
             if (names.isEmpty() && !provesAgain) {
                 throw Exit.USAGE.because("give --only or --prove-again");
             }

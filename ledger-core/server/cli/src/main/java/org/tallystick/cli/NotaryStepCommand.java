@@ -11,8 +11,6 @@ import org.tallystick.anchor.contract.Notary.SignedRoot;
 import org.tallystick.anchor.notary.NotaryProof;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
-import org.tallystick.cli.TallystickCli.Remote;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
@@ -65,7 +63,7 @@ final class NotaryStepCommand implements Remote {
      *
      * @param signing the options that select the signer
      */
-    record Client(TallystickCli program, List<String> signing) {
+    record Client(CommandContext program, List<String> signing) {
         AccountId account() throws IOException, InterruptedException, MalformedException {
             return AccountId.fromHex(request(Step.ACCOUNT, List.of()));
         }

@@ -20,9 +20,6 @@ import org.tallystick.ballot.contract.PollRecords.Propose;
 import org.tallystick.ballot.contract.PollRecords.Terms;
 import org.tallystick.ballot.contract.PollRecords.TermsOf;
 import org.tallystick.ballot.contract.PollRecords.Unfinished;
-import org.tallystick.cli.TallystickCli.Local;
-import org.tallystick.cli.TallystickCli.Remote;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.GovernanceContract;
@@ -144,7 +141,7 @@ final class PollCommands {
         private Path listFile;
 
         @Override
-        public Reply run(TallystickCli program) throws IOException {
+        public Reply run(CommandContext program) throws IOException {
             for (Path file : List.of(codesFile, listFile)) {
                 if (Files.exists(file)) {
                     throw new FileAlreadyExistsException(file.toString());

@@ -13,8 +13,6 @@ import org.tallystick.ballot.RelayVoter;
 import org.tallystick.ballot.contract.PollRecords.Overview;
 import org.tallystick.ballot.contract.PollRecords.Vote;
 import org.tallystick.ballot.contract.PollRecords.Voter;
-import org.tallystick.cli.TallystickCli.Local;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.internal.files.InputFiles;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
@@ -75,7 +73,7 @@ final class PollVoteCommand implements Local {
     private String poll;
 
     @Override
-    public Reply run(TallystickCli program) throws IOException {
+    public Reply run(CommandContext program) throws IOException {
         List<String> lines = readBallot();
         String code = lines.get(0);
         List<List<Integer>> choices =

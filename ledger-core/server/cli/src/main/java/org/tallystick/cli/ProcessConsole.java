@@ -27,6 +27,9 @@ import org.tallystick.support.LogScope;
 
 /** The standard streams and the log of the CLI's own process. An application that runs a command in its JVM keeps its own. */
 final class ProcessConsole {
+    /** The name of the CLI's entry point, which is also the logger of what commands print. */
+    static final String MAIN_CLASS = "org.tallystick.cli.TallystickCli";
+
     /** Makes commands other than {@code run} log, with the syntax of {@link Setting#LOG_LEVEL}. */
     private static final String LEVEL_PROPERTY = "tallystick.log.level";
 
@@ -182,7 +185,7 @@ final class ProcessConsole {
      */
     boolean logIfJson(Level level, String text, Throwable thrown) {
         Optional<ConsoleLog> json = log.filter(ConsoleLog::isJson);
-        json.ifPresent(own -> own.write(level, TallystickCli.class.getName(), text, thrown));
+        json.ifPresent(own -> own.write(level, MAIN_CLASS, text, thrown));
         return json.isPresent();
     }
 

@@ -15,8 +15,6 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.Preview;
 import org.tallystick.ballot.contract.Poll;
 import org.tallystick.cli.ContractCommands.ParsedOperation;
-import org.tallystick.cli.TallystickCli.Remote;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.governance.Change;
@@ -104,7 +102,7 @@ final class ProposeCommand implements Remote {
     private JarOptions jarOptions;
 
     @CommandLine.ParentCommand
-    private TallystickCli program;
+    private CommandContext program;
 
     @Parameters(
             arity = "1..*",
@@ -113,7 +111,7 @@ final class ProposeCommand implements Remote {
     private List<String> changes;
 
     @Override
-    public List<ContractCode> packageJars(TallystickCli caller) throws IOException, InterruptedException {
+    public List<ContractCode> packageJars(CommandContext caller) throws IOException, InterruptedException {
         List<Path> jars = ContractCommands.splitAtPlus(changes).stream()
                 .filter(ProposeCommand::isRelease)
                 .map(args -> caller.file(args.get(1)))

@@ -10,8 +10,6 @@ import org.tallystick.anchor.AnchoredProof;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
-import org.tallystick.cli.TallystickCli.Remote;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Bytes;

@@ -9,8 +9,6 @@ import org.tallystick.api.LedgerOperations;
 import org.tallystick.api.PruneResult;
 import org.tallystick.api.Retention;
 import org.tallystick.api.bootstrap.LedgerStores;
-import org.tallystick.cli.TallystickCli.Remote;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.spi.storage.StorageException;
@@ -38,7 +36,7 @@ final class PruneCommand implements Remote {
     private String consumer;
 
     @Override
-    public Optional<Reply> runIfStopped(TallystickCli program) throws IOException {
+    public Optional<Reply> runIfStopped(CommandContext program) throws IOException {
         if (consumer != null) {
             return Optional.empty();
         }

@@ -8,9 +8,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.tallystick.api.Health;
-import org.tallystick.cli.TallystickCli.Local;
-import org.tallystick.cli.TallystickCli.Remote;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
@@ -20,7 +17,7 @@ import picocli.CommandLine.Command;
 @Command(name = "rebuild-history", description = "Fill the gaps in the running node's key history from its blocks.")
 final class RebuildHistoryCommand implements Local {
     @Override
-    public Reply run(TallystickCli program) throws IOException, InterruptedException, MalformedException {
+    public Reply run(CommandContext program) throws IOException, InterruptedException, MalformedException {
         try (ProgressBar bar = new ProgressBar(program.terminal(), 0, System::nanoTime)) {
             Map<String, JsonNode> progress = await(program);
             while (!progress.containsKey("complete")) {
@@ -34,7 +31,7 @@ final class RebuildHistoryCommand implements Local {
         return Reply.ok("The key history is complete.").with("complete", true);
     }
 
-    private static Map<String, JsonNode> await(TallystickCli program)
+    private static Map<String, JsonNode> await(CommandContext program)
             throws IOException, InterruptedException, MalformedException {
         return JsonText.parse(program.executeOnNode(List.of("store", Await.NAME, "--json")))
                 .members();

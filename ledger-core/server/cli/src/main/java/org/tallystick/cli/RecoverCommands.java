@@ -14,8 +14,6 @@ import org.tallystick.api.BlockRef;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.RecoveryResult;
-import org.tallystick.cli.TallystickCli.Remote;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.RecoveryCertificate;
@@ -97,7 +95,7 @@ final class RecoverCommands {
     }
 
     @Command(name = "cosign", description = "Sign a recovery that another governor has started, without a node.")
-    static final class Cosign implements TallystickCli.Local {
+    static final class Cosign implements Local {
         @CommandLine.Mixin
         private Signatures given;
 
@@ -123,7 +121,7 @@ final class RecoverCommands {
         }
 
         @Override
-        public Reply run(TallystickCli program) throws Exception {
+        public Reply run(CommandContext program) throws Exception {
             RecoveryStatement statement = given.read().statement();
             List<Validator> next = statement.config().validators().validators();
             List<String> inFile = next.stream().map(Validator::name).sorted().toList();

@@ -19,8 +19,6 @@ import org.tallystick.api.BuildInfo;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.bootstrap.LedgerBuilder;
-import org.tallystick.cli.TallystickCli.Local;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.node.NodeHost;
 import org.tallystick.node.NodeSettings;
@@ -59,10 +57,10 @@ final class RunCommand implements Local {
     private EnginePluginOption engineJars;
 
     @Override
-    public Reply run(TallystickCli program) throws Exception {
+    public Reply run(CommandContext program) throws Exception {
         engineJars.applyTo(program);
-        Optional<Path> devnet = isSupervised ? Optional.empty() : DevnetDirectory.devnetOf(program.home());
-        if (devnet.isPresent() && DevnetDirectory.isRunning(devnet.get())) {
+        Optional<Path> devnet = isSupervised ? Optional.empty() : DevnetLocator.devnetOf(program.home());
+        if (devnet.isPresent() && DevnetLocator.isRunning(devnet.get())) {
             return startInDevnet(program, devnet.get());
         }
         Logger log = LoggerFactory.getLogger(RunCommand.class);
@@ -89,18 +87,18 @@ final class RunCommand implements Local {
     }
 
     /** A running devnet owns the processes of its nodes. This makes each remedy with {@code tallystick run} work there too. */
-    private static Reply startInDevnet(TallystickCli program, Path devnet) throws InterruptedException {
-        String node = DevnetDirectory.nameOf(program.home());
+    private static Reply startInDevnet(CommandContext program, Path devnet) throws InterruptedException {
+        String node = DevnetLocator.nameOf(program.home());
         List<String> args = new ArrayList<>(List.of("devnet", "start", node));
         Optional.ofNullable(program.environment().get(Setting.DECLARE_LOSS.variable()))
-                .ifPresent(codes -> args.add(DevnetCommand.DECLARE_LOSS + "=" + codes));
-        return Reply.ok(program.executeOn(DevnetDirectory.settingsIn(devnet), args) + "The devnet runs it. To stop it: "
-                        + DevnetDirectory.command("stop", List.of(node)))
+                .ifPresent(codes -> args.add(DevnetLocator.DECLARE_LOSS + "=" + codes));
+        return Reply.ok(program.executeOn(DevnetLocator.settingsIn(devnet), args) + "The devnet runs it. To stop it: "
+                        + DevnetLocator.command("stop", List.of(node)))
                 .with("name", node);
     }
 
     private Reply runNode(
-            TallystickCli program,
+            CommandContext program,
             NodeSettings settings,
             CompletableFuture<Reply> end,
             ScheduledExecutorService timer,
@@ -115,7 +113,7 @@ final class RunCommand implements Local {
             closeAtEnd(control, program, end, log);
             RunningNode node = new RunningNode(ledger, settings);
             program.printReply(startedReply(ledger));
-            ControlSocket.serve(control, node);
+            program.serve(control, node);
             return end.join();
         } finally {
             reporter.close();
@@ -126,7 +124,7 @@ final class RunCommand implements Local {
         return BackgroundTask.builder(RetryPolicy.of(Backoff.fixed(retryDelay), task), Scheduler.of(timer), timer);
     }
 
-    private Reply runHost(TallystickCli program, NodeSettings settings, CompletableFuture<Reply> end, Logger log)
+    private Reply runHost(CommandContext program, NodeSettings settings, CompletableFuture<Reply> end, Logger log)
             throws IOException, InterruptedException {
         log.info("Starting the host in {}.", settings.path(Setting.DIRECTORY));
         NodeHost.Builder builder =
@@ -141,7 +139,7 @@ final class RunCommand implements Local {
                             + host.tenants().size() + ".")
                     .with("listen", host.listenAddress())
                     .with("page", host.uri().orElse(null)));
-            ControlSocket.serve(control, new RunningHost(host, settings));
+            program.serve(control, new RunningHost(host, settings));
             return end.join();
         }
     }
@@ -153,8 +151,8 @@ final class RunCommand implements Local {
                 .service(new ReadinessService(new JoiningNode(settings::file, settings::identity, settings::client)))
                 .service(new ProcessMetrics(settings.path(Setting.DIRECTORY)));
         Path directory = settings.path(Setting.DIRECTORY);
-        if (DevnetDirectory.devnetOf(directory).isPresent()) {
-            builder.service(new DevnetRemedies(DevnetDirectory.nameOf(directory)));
+        if (DevnetLocator.devnetOf(directory).isPresent()) {
+            builder.service(new DevnetRemedies(DevnetLocator.nameOf(directory)));
         }
         settings.addServices(
                 builder, settings.flag(Setting.PROJECTION) ? Optional.of(projection(settings)) : Optional.empty());
@@ -200,7 +198,7 @@ final class RunCommand implements Local {
 
     /** The input is read only once the node is open: on Windows, a pending read can block the loading of a native library. */
     private void closeAtEnd(
-            ServerSocketChannel control, TallystickCli program, CompletableFuture<Reply> end, Logger log) {
+            ServerSocketChannel control, CommandContext program, CompletableFuture<Reply> end, Logger log) {
         end.whenComplete((reply, failure) -> close(control, log));
         if (isSupervised) {
             program.onEndOfInput(() -> end.complete(Reply.ok(STOPPED)));

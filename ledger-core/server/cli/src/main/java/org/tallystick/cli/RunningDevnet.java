@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractCode;
@@ -244,7 +243,7 @@ final class RunningDevnet implements CommandTarget, AutoCloseable {
         names.forEach(node -> lines.add(node + (nodes.stop(node) ? " has stopped." : " is not running.")));
         Map<String, Map<?, ?>> statuses = nodes.statuses();
         if (statuses.isEmpty()) {
-            lines.add("No node runs. To start them: " + DevnetDirectory.command("start", directory.nodeNames()));
+            lines.add("No node runs. To start them: " + DevnetLocator.command("start", directory.nodeNames()));
         } else {
             new DevnetReadiness(statuses).missingQuorum().ifPresent(lines::add);
         }
@@ -260,7 +259,7 @@ final class RunningDevnet implements CommandTarget, AutoCloseable {
         requireNodes(names);
         if (lossCodes.isPresent() && names.stream().map(nodes::processIdOf).anyMatch(Optional::isPresent)) {
             throw Exit.IN_USE.because(
-                    "a loss is declared at a start; first run " + DevnetDirectory.command("stop", names));
+                    "a loss is declared at a start; first run " + DevnetLocator.command("stop", names));
         }
         names.forEach(node -> nodes.launch(node, lossCodes));
         for (String node : names) {

@@ -12,7 +12,6 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.api.BuildInfo;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.node.NodeHost;
 import org.tallystick.node.NodeHost.Tenant;
 import org.tallystick.node.NodeSettings;
@@ -76,7 +75,7 @@ record RunningHost(NodeHost host, NodeSettings settings, TenantCommandBulkhead b
                 .with("tenants", all.size())
                 .with("troubled", troubled.stream().map(RunningHost::json).toList())
                 .with("warnings", warnings)
-                .with("build", TallystickCli.versionReply().json());
+                .with("build", Reply.version().json());
     }
 
     static Map<String, Object> json(Tenant tenant) {

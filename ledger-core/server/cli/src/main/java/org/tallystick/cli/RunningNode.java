@@ -256,7 +256,7 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
     /** Returns a command for another operator to type. In a devnet, one user types it, and selects the node. */
     String commandAtAnyNode(String arguments) {
         return ledger.service(DevnetRemedies.class).isPresent()
-                ? DevnetDirectory.commandAt(DevnetRemedies.ANY_NODE, arguments)
+                ? DevnetLocator.commandAt(DevnetRemedies.ANY_NODE, arguments)
                 : "tallystick " + arguments;
     }
 
@@ -291,13 +291,13 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
     }
 
     /** Returns the reply to a call that has succeeded: its block, transaction, fee and events, followed by a text. */
-    TallystickCli.Reply finalReply(Receipt receipt, String resultText) {
+    Reply finalReply(Receipt receipt, String resultText) {
         Optional<Hash> first = receipt.outcome() instanceof Outcome.Repeated repeated
                 ? Optional.of(repeated.firstTransactionId())
                 : Optional.empty();
         String repeat = first.map(id -> " It repeats transaction " + id + ", and has written nothing.")
                 .orElse("");
-        TallystickCli.Reply reply = TallystickCli.Reply.ok(summary(receipt) + repeat + resultText)
+        Reply reply = Reply.ok(summary(receipt) + repeat + resultText)
                 .with("id", receipt.transactionId())
                 .with("height", Long.toString(receipt.height()))
                 .with("fee", receipt.fee().map(paid -> paid.amount().toString()).orElse(null))

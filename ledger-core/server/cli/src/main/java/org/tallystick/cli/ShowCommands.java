@@ -14,8 +14,6 @@ import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerChain;
 import org.tallystick.api.TransactionStatus;
-import org.tallystick.cli.TallystickCli.Remote;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.internal.schema.ValueJson;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;

@@ -3,7 +3,6 @@ package org.tallystick.cli;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.contract.staking.StakingRecords.BondedStake;
 import org.tallystick.contract.staking.StakingRecords.Candidate;
 import org.tallystick.contract.staking.StakingRecords.Profile;

@@ -13,8 +13,6 @@ import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.Projection;
-import org.tallystick.cli.TallystickCli.Remote;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.internal.health.ApprovalThresholds;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
@@ -32,7 +30,7 @@ final class StatusCommand implements Remote {
     private static final long POLL_MS = 100;
 
     @ParentCommand
-    private TallystickCli program;
+    private CommandContext program;
 
     @Option(names = "--wait", description = "First wait until calls can become final and the database has caught up.")
     private boolean waits;
@@ -135,7 +133,7 @@ final class StatusCommand implements Remote {
                 .with("active", report.activeAsJson())
                 .with("coming", report.pendingAsJson())
                 .with("needsConsent", report.withheld())
-                .with("build", TallystickCli.versionReply().json());
+                .with("build", Reply.version().json());
     }
 
     private static String describeProtocol(Ledger ledger) {

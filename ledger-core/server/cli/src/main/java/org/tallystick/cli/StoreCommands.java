@@ -12,15 +12,10 @@ import java.util.stream.Collectors;
 import org.tallystick.api.RepairReport;
 import org.tallystick.api.StoreReport;
 import org.tallystick.api.bootstrap.LedgerStores;
-import org.tallystick.cli.TallystickCli.Local;
-import org.tallystick.cli.TallystickCli.Remote;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.GenesisCodec;
-import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
-import org.tallystick.proof.Checkpoint;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 import org.tallystick.support.AtomicFiles;
@@ -64,35 +59,13 @@ final class StoreCommands {
         }
     }
 
-    @Command(
-            name = "checkpoint",
-            description = "Write the last block into a new file, for verifiers and new nodes to trust.")
-    static final class WriteCheckpoint implements Remote {
-        @Parameters(paramLabel = "FILE", description = "The checkpoint.")
-        private Path file;
-
-        @Override
-        public Reply run(RunningNode node) throws IOException {
-            Checkpoint checkpoint = node.ledger().governance().checkpoint();
-            AtomicFiles.createOwnerOnly(file, checkpoint.toBytes().toArray(), JdkProvider.random());
-            String text = file + " has block " + checkpoint.height() + " " + checkpoint.block() + " and epoch "
-                    + checkpoint.config().epoch() + ".\nConfirm its id with its users over a separate channel: "
-                    + checkpoint.id();
-            return Reply.ok(text)
-                    .with("id", checkpoint.id())
-                    .with("height", Long.toString(checkpoint.height()))
-                    .with("epoch", Long.toString(checkpoint.config().epoch()))
-                    .with("block", checkpoint.block());
-        }
-    }
-
     @Command(name = "restore", description = "Restore the store of a stopped node from a backup.")
     static final class Restore implements Local {
         @Parameters(paramLabel = "FILE", description = "The backup.")
         private Path file;
 
         @Override
-        public Reply run(TallystickCli program) throws IOException, InterruptedException {
+        public Reply run(CommandContext program) throws IOException, InterruptedException {
             if (program.tenant().isPresent()) { // the running host swaps the store
                 return Reply.ok(program.executeOnNode(
                         List.of("tenant", "restore", program.tenant().get(), file.toString())));
@@ -174,7 +147,7 @@ final class StoreCommands {
     @Command(name = "verify", description = "Check every record in the store of a stopped node.")
     static final class Verify implements Local {
         @Override
-        public Reply run(TallystickCli program) throws IOException {
+        public Reply run(CommandContext program) throws IOException {
             NodeSettings settings = program.settingsAsOwner();
             if (!settings.storage().hasDatabase()) {
                 throw Exit.USAGE.because(

@@ -10,8 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.tallystick.cli.TallystickCli.Local;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Amount;
 import org.tallystick.model.ContractRef;
@@ -77,11 +75,11 @@ final class TemplateCommand implements Local {
     private OpenNetworkOption openNetwork;
 
     @Override
-    public Reply run(TallystickCli program) throws IOException {
+    public Reply run(CommandContext program) throws IOException {
         return extend ? AtomicFileWriter.withExclusiveLock(file.toRealPath(), () -> write(program)) : write(program);
     }
 
-    private Reply write(TallystickCli program) throws IOException {
+    private Reply write(CommandContext program) throws IOException {
         List<Member> members = new ArrayList<>();
         for (String card : cards) {
             members.add(member(program, card));
@@ -109,7 +107,7 @@ final class TemplateCommand implements Local {
                 .with("sha256", hash);
     }
 
-    private Genesis model(TallystickCli program, Member any) throws IOException {
+    private Genesis model(CommandContext program, Member any) throws IOException {
         Genesis.Builder model = program.settings().genesisBuilderWithApplication("template", List.of());
         jarOptions.packageAll(jars).stream().map(ContractRef::of).forEach(model::contract);
         openNetwork.applyTo(model);
@@ -129,7 +127,7 @@ final class TemplateCommand implements Local {
         return zoned.toBuilder().heartbeat(heartbeat).build();
     }
 
-    private static Member member(TallystickCli program, String word) throws IOException {
+    private static Member member(CommandContext program, String word) throws IOException {
         int equals = word.lastIndexOf('=');
         if (equals < 0) {
             throw Exit.USAGE.because(

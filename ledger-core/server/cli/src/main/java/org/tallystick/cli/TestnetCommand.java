@@ -9,8 +9,6 @@ import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.tallystick.cli.TallystickCli.Local;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.cli.TestnetLayout.Platform;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.consensus.bft.BftEngine;
@@ -93,7 +91,7 @@ final class TestnetCommand implements Local {
     private String image;
 
     @Override
-    public Reply run(TallystickCli program) throws IOException, GeneralSecurityException {
+    public Reply run(CommandContext program) throws IOException, GeneralSecurityException {
         validate();
         ConsensusEngine chosen = engineJars.named(engine);
         int count = validators == null ? chosen.faultModel().defaultClusterSize() : validators;

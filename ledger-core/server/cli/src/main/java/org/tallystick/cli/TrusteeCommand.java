@@ -20,8 +20,6 @@ import org.tallystick.ballot.contract.TrusteeRecords.MessagesOf;
 import org.tallystick.ballot.contract.TrusteeRecords.Seat;
 import org.tallystick.ballot.contract.TrusteeRecords.SeatsOf;
 import org.tallystick.ballot.contract.TrusteeRecords.Step;
-import org.tallystick.cli.TallystickCli.Remote;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Governance;

@@ -86,7 +86,7 @@ final class VerifyPollCommand {
     private EnginePluginOption engineJars;
 
     /** Prints what the record shows or why it is rejected, and returns the exit code. */
-    int run(TallystickCli program) {
+    int run(CommandContext program) {
         try {
             return ledger == null ? verify(program, Optional.empty()) : verifyWithProof(program);
         } catch (LedgerException e) {
@@ -100,7 +100,7 @@ final class VerifyPollCommand {
     }
 
     /** Checks the proof first: it takes milliseconds, whereas the record may take minutes. */
-    private int verifyWithProof(TallystickCli program) throws IOException {
+    private int verifyWithProof(CommandContext program) throws IOException {
         LightClient client = CheckProofCommand.lightClient(
                 GenesisFile.load(ledger.genesis),
                 engineJars,
@@ -113,7 +113,7 @@ final class VerifyPollCommand {
         return verify(program, Optional.of((VerificationResult.Verified) result));
     }
 
-    private int verify(TallystickCli program, Optional<VerificationResult.Verified> proof) throws IOException {
+    private int verify(CommandContext program, Optional<VerificationResult.Verified> proof) throws IOException {
         PollVerifier.Verdict verdict = PollVerifier.verify(file);
         if (verdict instanceof PollVerifier.Rejected rejected) {
             String fault = rejected.fault().name();
@@ -144,11 +144,11 @@ final class VerifyPollCommand {
         }
     }
 
-    private static int reject(TallystickCli program, String fault, String reason) {
+    private static int reject(CommandContext program, String fault, String reason) {
         return fail(program, REJECTED, fault, "REJECTED (" + fault + "): " + reason + ".");
     }
 
-    private static int fail(TallystickCli program, int exitCode, String kind, String sentence) {
+    private static int fail(CommandContext program, int exitCode, String kind, String sentence) {
         program.printFailure(kind, SafeText.line(sentence));
         return exitCode;
     }

@@ -13,8 +13,6 @@ import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallOutcome;
 import org.tallystick.api.Preview;
-import org.tallystick.cli.TallystickCli.Remote;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.governance.ConfigChanges;
 import org.tallystick.contract.governance.GovernanceContract;
@@ -61,13 +59,13 @@ final class VoteCommand implements Remote {
     private JarOptions jarOptions;
 
     @CommandLine.ParentCommand
-    private TallystickCli program;
+    private CommandContext program;
 
     @Parameters(arity = "0..1", paramLabel = "ID", converter = Ids.Normalizer.class, description = "The proposal id.")
     private String id;
 
     @Override
-    public List<ContractCode> packageJars(TallystickCli caller) throws IOException, InterruptedException {
+    public List<ContractCode> packageJars(CommandContext caller) throws IOException, InterruptedException {
         String[] command = id == null ? new String[] {"vote"} : new String[] {"vote", "--", id};
         List<LedgerSettings> onLedger = jars.isEmpty() ? List.of() : caller.ledgerSettings(command);
         return jarOptions.packageAll(jars.stream().map(caller::file).toList(), onLedger);

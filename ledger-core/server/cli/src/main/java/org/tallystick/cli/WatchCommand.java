@@ -9,8 +9,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.tallystick.api.Subscription;
-import org.tallystick.cli.TallystickCli.Local;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.node.NodeSettings;
@@ -47,7 +45,7 @@ abstract class WatchCommand implements Local {
 
     @Override
     @SuppressWarnings("unchecked") // the reply comes from pollReply
-    public final Reply run(TallystickCli program) throws IOException, InterruptedException, MalformedException {
+    public final Reply run(CommandContext program) throws IOException, InterruptedException, MalformedException {
         if (count < 1) {
             throw Exit.USAGE.because("--count is at least 1, not " + count);
         }
@@ -73,7 +71,7 @@ abstract class WatchCommand implements Local {
         }
     }
 
-    private String pollUntilServed(TallystickCli program, NodeSettings node, String cursor)
+    private String pollUntilServed(CommandContext program, NodeSettings node, String cursor)
             throws InterruptedException {
         for (boolean isFirst = true; ; isFirst = false) {
             try {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.tallystick.node.SettingsFile;
 
 /** What is rejected before a command does anything. */
 class ArgumentsTest extends Terminal {
@@ -70,7 +71,7 @@ class ArgumentsTest extends Terminal {
     @Test
     void settingsInAnotherEncodingAreRejected() throws Exception {
         Files.writeString(
-                Files.createDirectory(directory.resolve("a")).resolve(TallystickCli.FILE),
+                Files.createDirectory(directory.resolve("a")).resolve(SettingsFile.NAME),
                 "keys=é.p12",
                 StandardCharsets.ISO_8859_1);
         isRejected(type("a", "status"), "not valid UTF-8");

@@ -64,7 +64,7 @@ class AttachmentCommandsTest {
         FutureTask<Void> serving;
         try (ServerSocketChannel socket = ControlSocket.listen(node.settings())) {
             serving = new FutureTask<>(() -> {
-                ControlSocket.serve(socket, node);
+                ControlSocket.serve(socket, node, TallystickCli::executeAt);
                 return null;
             });
             new Thread(serving).start();

@@ -31,6 +31,7 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
+import org.tallystick.node.SettingsFile;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.decoder.SchemaDecoder;
@@ -85,7 +86,7 @@ class ContractLifeIT extends Terminal {
     }
 
     private void configure(String node, String... lines) throws IOException {
-        Files.write(directory.resolve(node).resolve(TallystickCli.FILE), List.of(lines), StandardOpenOption.APPEND);
+        Files.write(directory.resolve(node).resolve(SettingsFile.NAME), List.of(lines), StandardOpenOption.APPEND);
     }
 
     private String decide(String change, String... voters) throws Exception {

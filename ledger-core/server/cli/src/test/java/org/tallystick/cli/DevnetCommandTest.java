@@ -204,7 +204,7 @@ class DevnetCommandTest extends Terminal {
 
     private static DevnetInstructions instructionsIn(Path net, Map<String, String> variables) {
         Map<String, Optional<String>> explorers = new LinkedHashMap<>();
-        for (int number = 1; number <= DevnetDirectory.MAX_NODES; number++) {
+        for (int number = 1; number <= DevnetLocator.MAX_NODES; number++) {
             explorers.put("node" + number, Optional.of("http://127.0.0.1:" + (8639 + number)));
         }
         return new DevnetInstructions(

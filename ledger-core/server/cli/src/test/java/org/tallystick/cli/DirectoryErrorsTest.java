@@ -36,7 +36,7 @@ class DirectoryErrorsTest extends Terminal {
     @Test
     void aLinkToAbsentSettingsIsNotReadAsEmpty() throws IOException {
         Path home = Files.createDirectory(directory.resolve("a"));
-        Files.createSymbolicLink(home.resolve(TallystickCli.FILE), directory.resolve("unmounted/settings"));
+        Files.createSymbolicLink(home.resolve(SettingsFile.NAME), directory.resolve("unmounted/settings"));
 
         assertThat(type("a", "run").err()).contains("is a link to a file that does not exist");
     }
@@ -74,7 +74,7 @@ class DirectoryErrorsTest extends Terminal {
 
         ok("a", "join genesis.json " + id + " --peers breda.example:30303");
 
-        assertThat(Files.readString(directory.resolve("a").resolve(TallystickCli.FILE)))
+        assertThat(Files.readString(directory.resolve("a").resolve(SettingsFile.NAME)))
                 .containsOnlyOnce("#peers=")
                 .endsWith("#peers=\n\npeers=breda.example:30303\n");
     }
@@ -149,7 +149,7 @@ class DirectoryErrorsTest extends Terminal {
         assertThat(home.resolve("store")).doesNotExist();
 
         String id = error.replaceFirst("(?s).*contains the recovery (\\w+).*", "$1");
-        Files.writeString(home.resolve(TallystickCli.FILE), "recoveries=" + id);
+        Files.writeString(home.resolve(SettingsFile.NAME), "recoveries=" + id);
         ok("a", "store restore backup");
     }
 

@@ -102,7 +102,7 @@ class HostEnvironmentErrorsTest extends Terminal {
         host.suspend("stuck");
         try (ServerSocketChannel control = ControlSocket.listen(settings)) {
             threads.submit(() -> {
-                ControlSocket.serve(control, new RunningHost(host, settings));
+                ControlSocket.serve(control, new RunningHost(host, settings), TallystickCli::executeAt);
                 return null;
             });
             List<Future<Typed>> piledUp = Stream.generate(

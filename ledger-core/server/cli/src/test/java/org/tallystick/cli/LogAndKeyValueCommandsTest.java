@@ -47,7 +47,10 @@ class LogAndKeyValueCommandsTest extends Terminal {
         try (Ledger ledger = RunCommand.open(settings, new StartProgress(line -> {}), health -> {});
                 ServerSocketChannel control = ControlSocket.listen(settings)) {
             new Thread(new FutureTask<>(() -> {
-                        ControlSocket.serve(control, new RunningNode(withFailingBarrier(ledger), settings));
+                        ControlSocket.serve(
+                                control,
+                                new RunningNode(withFailingBarrier(ledger), settings),
+                                TallystickCli::executeAt);
                         return null;
                     }))
                     .start();

@@ -31,7 +31,7 @@ final class MisconfiguredNode {
                 .clock(new HostClock());
         try (Ledger ledger = builder.open();
                 ServerSocketChannel control = ControlSocket.listen(settings)) {
-            ControlSocket.serve(control, new RunningNode(ledger, settings));
+            ControlSocket.serve(control, new RunningNode(ledger, settings), TallystickCli::executeAt);
         }
     }
 

@@ -81,7 +81,7 @@ class NotaryCommandsIT {
                 "", Map.of(Setting.DIRECTORY, directory.resolve("ledger").toString()));
         socket = ControlSocket.listen(settings);
         var unused = serving.submit(() -> {
-            ControlSocket.serve(socket, new RunningNode(ledger, settings));
+            ControlSocket.serve(socket, new RunningNode(ledger, settings), TallystickCli::executeAt);
             return null;
         });
     }

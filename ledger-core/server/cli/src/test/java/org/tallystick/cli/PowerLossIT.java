@@ -15,6 +15,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.tallystick.api.Ledger;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
+import org.tallystick.node.SettingsFile;
 
 /** What a command reports as written is on the disk, with its name. */
 @EnabledOnOs({OS.LINUX, OS.MAC})
@@ -42,7 +43,7 @@ class PowerLossIT extends Terminal {
 
         assertThat(syncedBy("keys --card card.json")).contains(directory);
         assertThat(syncedBy("join genesis.json " + id + " --peers breda.example:30303"))
-                .contains(directory.resolve("a").resolve(TallystickCli.FILE));
+                .contains(directory.resolve("a").resolve(SettingsFile.NAME));
     }
 
     @Test

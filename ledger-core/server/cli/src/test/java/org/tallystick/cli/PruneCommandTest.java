@@ -40,7 +40,7 @@ class PruneCommandTest extends Terminal {
 
     private static void serve(ServerSocketChannel control, Ledger ledger, NodeSettings settings) {
         new Thread(new FutureTask<>(() -> {
-                    ControlSocket.serve(control, new RunningNode(ledger, settings));
+                    ControlSocket.serve(control, new RunningNode(ledger, settings), TallystickCli::executeAt);
                     return null;
                 }))
                 .start();

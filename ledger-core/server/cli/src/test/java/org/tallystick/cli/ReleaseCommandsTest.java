@@ -93,7 +93,7 @@ class ReleaseCommandsTest extends Terminal {
         try (Ledger ledger = settings.builder(List.of()).open();
                 ServerSocketChannel control = ControlSocket.listen(settings)) {
             new Thread(new FutureTask<>(() -> {
-                        ControlSocket.serve(control, new RunningNode(ledger, settings));
+                        ControlSocket.serve(control, new RunningNode(ledger, settings), TallystickCli::executeAt);
                         return null;
                     }))
                     .start();

@@ -21,6 +21,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
 import org.tallystick.node.Notebook;
+import org.tallystick.node.SettingsFile;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.support.AtomicFiles;
 
@@ -61,7 +62,7 @@ class RestoreCommandIT {
                 .replace("100 euros", "900 euros")
                 .getBytes(StandardCharsets.ISO_8859_1);
         Sha256.hash(Arrays.copyOf(edited, edited.length - Hash.SIZE)).copyTo(edited, edited.length - Hash.SIZE);
-        Files.writeString(directory.resolve(TallystickCli.FILE), "");
+        Files.writeString(directory.resolve(SettingsFile.NAME), "");
 
         assertThat(restore(Files.write(directory.resolve("edited"), edited))).contains("was modified");
         assertThat(AtomicFiles.namesIn(directory)).doesNotContain("store", "restoring");

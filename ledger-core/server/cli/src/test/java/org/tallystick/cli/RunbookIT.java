@@ -28,6 +28,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.tallystick.api.Health.Cause;
 import org.tallystick.fixtures.Programs;
 import org.tallystick.internal.codec.JsonText;
+import org.tallystick.node.SettingsFile;
 import org.tallystick.support.AtomicFiles;
 
 /**
@@ -390,7 +391,7 @@ class RunbookIT extends Terminal {
 
     private void configure(String node, String settings) throws IOException {
         Files.writeString(
-                directory.resolve(node).resolve(TallystickCli.FILE), "\n" + settings + "\n", StandardOpenOption.APPEND);
+                directory.resolve(node).resolve(SettingsFile.NAME), "\n" + settings + "\n", StandardOpenOption.APPEND);
     }
 
     private void buildCounter(int version) throws IOException {
