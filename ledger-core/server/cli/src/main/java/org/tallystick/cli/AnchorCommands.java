@@ -67,6 +67,7 @@ final class AnchorCommands {
         }
     }
 
+    /** Compares an older anchor with the history of the running node. */
     @Command(name = "check-history", description = "Check whether this node's history still extends an older anchor.")
     static final class CheckHistory implements Remote {
         @Parameters(paramLabel = "FILE", description = "A proof with its anchor, or a signed checkpoint.")

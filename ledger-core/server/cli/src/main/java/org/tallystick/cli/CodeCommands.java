@@ -43,6 +43,7 @@ final class CodeCommands {
         return object("name", code.id().name(), "version", code.version(), "code", code.hash());
     }
 
+    /** Verifies the contracts in jars, without a node. */
     @Command(name = "check", description = "Check the contracts in a jar, and show their hashes.")
     static final class CheckJar implements Local {
         @CommandLine.Mixin

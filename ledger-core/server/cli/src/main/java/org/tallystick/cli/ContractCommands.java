@@ -320,6 +320,7 @@ final class ContractCommands {
         return SafeText.line(Objects.toString(answer, "none"));
     }
 
+    /** Signs and submits a call, or several as one transaction. */
     @Command(
             name = "call",
             description = "Sign a call, and wait until it is final.",
@@ -442,6 +443,7 @@ final class ContractCommands {
         }
     }
 
+    /** Runs a query on the node, and prints its result. */
     @Command(name = "query", description = "Query a smart contract.")
     static final class QueryCommand implements Remote {
         @Parameters(paramLabel = PARAM_LABEL, hideParamSyntax = true, description = HELP)

@@ -75,6 +75,7 @@ final class NetworkSetupCommands {
         new NodeSettings("--", Map.of(setting, value)).transport();
     }
 
+    /** Creates a node's directory, keys and member card. */
     @Command(
             name = "init",
             description = "Create a node's directory, its keys, and a member card with the public keys.")
@@ -173,6 +174,7 @@ final class NetworkSetupCommands {
         }
     }
 
+    /** Writes a genesis from member cards, and joins its network. */
     @Command(name = "create", description = "Create a genesis from the initial members' cards, and join its network.")
     static final class CreateNetwork implements Local {
         @Parameters(index = "0", paramLabel = "NETWORK", description = "The ledger's name.")
@@ -368,6 +370,7 @@ final class NetworkSetupCommands {
         return names.collect(Collectors.joining(", "));
     }
 
+    /** Checks a genesis, and stores it in the node's directory. */
     @Command(name = "join", description = "Verify a genesis and join its network.")
     static final class Join implements Local {
         @Parameters(index = "0", paramLabel = "GENESIS", description = "The genesis file.")
@@ -386,6 +389,7 @@ final class NetworkSetupCommands {
         }
     }
 
+    /** Shows, generates or exports a node's keys. */
     @Command(name = "keys", description = "Show the public keys, generate a key, or export the account key.")
     static final class ShowKeys implements Local {
         @Option(

@@ -58,6 +58,7 @@ final class NotaryCommands {
         return files == 1 ? "1 file" : files + " files";
     }
 
+    /** Records the root hash of some files on the ledger, and writes their proof. */
     @Command(
             name = "notarize",
             description = {

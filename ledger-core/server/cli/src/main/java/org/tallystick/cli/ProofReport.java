@@ -200,7 +200,7 @@ final class ProofReport {
     }
 
     private void receipt(Receipt receipt) {
-        String ending = ProofVerdict.hasFailedStep(receipt)
+        String ending = TransactionReport.hasFailedStep(receipt)
                 ? "recorded that its step has failed; none of its calls had an effect"
                 : outcome(receipt);
         lines.add("- Transaction " + receipt.transactionId() + " " + ending + ".");

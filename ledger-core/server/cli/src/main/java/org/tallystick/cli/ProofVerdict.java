@@ -3,9 +3,7 @@ package org.tallystick.cli;
 import java.util.HashSet;
 import java.util.Set;
 import org.tallystick.codec.TransactionCodec;
-import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.model.Hash;
-import org.tallystick.model.Receipt;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.ErasureReceipts;
 import org.tallystick.proof.VerificationResult;
@@ -45,7 +43,7 @@ enum ProofVerdict {
             if (claim instanceof Claim.Included included) {
                 calls.add(TransactionCodec.id(included.transaction().body()));
             } else if (claim instanceof Claim.Ended ended) {
-                if (!ended.receipt().succeeded() || hasFailedStep(ended.receipt())) {
+                if (!ended.receipt().succeeded() || TransactionReport.hasFailedStep(ended.receipt())) {
                     return NO_EFFECT;
                 }
                 succeeded.add(ended.receipt().transactionId());
@@ -65,12 +63,5 @@ enum ProofVerdict {
     /** Returns this verdict if it is already a failure or the condition holds; otherwise the given one. */
     ProofVerdict provided(boolean condition, ProofVerdict otherwise) {
         return exitCode != 0 || condition ? this : otherwise;
-    }
-
-    /** The transaction that runs an order step succeeds even if the step reverts. */
-    static boolean hasFailedStep(Receipt receipt) {
-        return receipt.events().stream()
-                .anyMatch(event -> event.contract().equals(ApprovalsContract.ID)
-                        && event.name().equals(ApprovalsContract.StepFailed.class.getSimpleName()));
     }
 }

@@ -100,7 +100,7 @@ final class TransactionReport {
         } else if (receipt.outcome() instanceof Outcome.Repeated repeated) {
             return "had no effect, since it repeats " + repeated.firstTransactionId();
         }
-        return ProofVerdict.hasFailedStep(receipt) ? "recorded that its step has failed" : "succeeded";
+        return hasFailedStep(receipt) ? "recorded that its step has failed" : "succeeded";
     }
 
     private String status() {
@@ -253,5 +253,12 @@ final class TransactionReport {
                 .map(encoded -> decoderOf(body.contract().name())
                         .flatMap(decoder -> Result.decode(decoder, body.call(), encoded))
                         .orElseGet(() -> new Result(new FieldType.Data(Outcome.MAX_RESULT), encoded)));
+    }
+
+    /** The transaction that runs an order step succeeds even if the step reverts. */
+    static boolean hasFailedStep(Receipt receipt) {
+        return receipt.events().stream()
+                .anyMatch(event -> event.contract().equals(ApprovalsContract.ID)
+                        && event.name().equals(ApprovalsContract.StepFailed.class.getSimpleName()));
     }
 }

@@ -39,7 +39,7 @@ class AddValidatorIT extends Terminal {
 
     private Ledger run(String name) throws IOException {
         NodeSettings settings = NodeSettings.load(directory.resolve(name), environment);
-        Ledger ledger = RunCommand.open(settings, new StartProgress(line -> {}), health -> {});
+        Ledger ledger = StandaloneLedger.open(settings);
         opened.put(name, new RunningNode(ledger, settings));
         return ledger;
     }

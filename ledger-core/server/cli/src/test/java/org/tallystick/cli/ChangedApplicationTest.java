@@ -129,7 +129,7 @@ class ChangedApplicationTest {
     }
 
     private static Ledger open(NodeSettings settings) {
-        Ledger ledger = RunCommand.open(settings, new StartProgress(line -> {}), health -> {});
+        Ledger ledger = StandaloneLedger.open(settings);
         ledger.ready().join();
         return ledger;
     }

@@ -145,9 +145,7 @@ class GitIgnoreIT {
             NodeHost.builder(settings).open().close();
         }
         LocalCluster.in(project.resolve("cluster")).create().close();
-        try (DevnetDirectory devnet = DevnetDirectory.lock(Optional.of(project.resolve("devnet")))) {
-            devnet.create(1, new BftEngine(), List.of(), List.of());
-        }
+        DevnetFiles.write(project.resolve("devnet"));
 
         assertThat(staged()).containsExactly("App.java");
     }

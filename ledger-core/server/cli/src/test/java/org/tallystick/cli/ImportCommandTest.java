@@ -65,7 +65,7 @@ class ImportCommandTest extends Terminal {
                         .parameters(parameters)
                         .openNetwork()
                         .build());
-        ledger = RunCommand.open(settings, new StartProgress(line -> {}), health -> {});
+        ledger = StandaloneLedger.open(settings);
         ledger.ready().join();
         control = new ControlServer(settings);
         control.start(ledger);

@@ -44,7 +44,7 @@ class LogAndKeyValueCommandsTest extends Terminal {
     @Test
     void theStoresAreActivatedWrittenReadWatchedAndProven() throws Exception {
         NodeSettings settings = createNetwork();
-        try (Ledger ledger = RunCommand.open(settings, new StartProgress(line -> {}), health -> {});
+        try (Ledger ledger = StandaloneLedger.open(settings);
                 ServerSocketChannel control = ControlSocket.listen(settings)) {
             new Thread(new FutureTask<>(() -> {
                         ControlSocket.serve(
@@ -217,7 +217,7 @@ class LogAndKeyValueCommandsTest extends Terminal {
         assertThat(ok("a", "check-proof entry.proof --genesis a/genesis.json"))
                 .containsPattern(
                         "The log audit has entry 4, appended by account " + clerk + " at 2\\S+Z in transaction")
-                .contains("\n    text: \"live\"\n", ProofVerdict.PROVEN.line);
+                .contains("\n    text: \"live\"\n", "Verdict: the facts above are proven.");
         ok("a", "log prove audit 2 bytes.proof");
         assertThat(ok("a", "check-proof bytes.proof --genesis a/genesis.json --json"))
                 .contains("has entry 2", "bytes: 00ff", "\"verdict\":\"PROVEN\"");

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -15,10 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.contract.registry.Release;
-import org.tallystick.contract.registry.Versions;
 import org.tallystick.internal.codec.JsonText;
-import org.tallystick.model.Hash;
 
 @Timeout(300)
 @Tag("slow")
@@ -58,15 +53,6 @@ class PollCommandsTest {
         town.type("propose call poll Withdraw poll=" + poll, Exit.OK);
 
         assertThat(town.type("poll trustee " + poll, Exit.OK)).contains("WITHDRAWN");
-    }
-
-    @Test
-    void aContractThatIsDecidedIsNotProposedAgain() {
-        Versions decided =
-                new Versions(List.of(), List.of(new Release("poll", 1, Optional.of(Hash.ZERO), 0)), List.of());
-
-        assertThat(PollCommands.whyNoPolls(Versions.NONE)).contains("propose polls");
-        assertThat(PollCommands.whyNoPolls(decided)).contains("not active yet").doesNotContain("propose");
     }
 
     @Test

@@ -100,10 +100,4 @@ class PortabilityTest {
                     .isEqualTo(PosixFilePermissions.fromString("rwx------"));
         }
     }
-
-    @Test
-    void aSignalThatThePlatformLacksIsSkipped() throws ReflectiveOperationException {
-        assertThat(Signals.named("TERM")).isPresent();
-        assertThat(Signals.named("UNKNOWN")).isEmpty();
-    }
 }

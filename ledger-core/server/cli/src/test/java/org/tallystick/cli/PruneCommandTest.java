@@ -51,7 +51,7 @@ class PruneCommandTest extends Terminal {
     void aRunningAndAStoppedNodeArePruned() throws Exception {
         NodeSettings settings = developmentSettings();
         long head;
-        try (Ledger ledger = RunCommand.open(settings, new StartProgress(line -> {}), health -> {});
+        try (Ledger ledger = StandaloneLedger.open(settings);
                 ServerSocketChannel control = ControlSocket.listen(settings)) {
             serve(control, ledger, settings);
             AccountClient account = settings.client(ledger);
@@ -107,7 +107,7 @@ class PruneCommandTest extends Terminal {
     void theRemedyThatHealthNamesForAFullDiskWorks() throws Exception {
         directory = Files.createTempDirectory(Path.of(System.getProperty("tallystick.small.disk")), "cli");
         NodeSettings settings = developmentSettings();
-        try (Ledger ledger = RunCommand.open(settings, new StartProgress(line -> {}), health -> {});
+        try (Ledger ledger = StandaloneLedger.open(settings);
                 ServerSocketChannel control = ControlSocket.listen(settings)) {
             serve(control, ledger, settings);
             KeyValueStore store = ledger.keyValueStore("bulk").as(settings.client(ledger));

@@ -232,8 +232,8 @@ class SeveralCallsTest {
                 node.settings().client(node.ledger()).callInOrder(runs).join()) {
             String file = "step" + reports.size() + ".proof";
             run("prove " + file + " " + result.receipt().transactionId(), Exit.OK);
-            ProofVerdict verdict = reports.isEmpty() ? ProofVerdict.SUCCEEDED : ProofVerdict.NO_EFFECT;
-            reports.add(run("check-proof " + file + " --genesis genesis.json", verdict.exitCode));
+            int exitCode = reports.isEmpty() ? 0 : 4; // the second step had no effect
+            reports.add(run("check-proof " + file + " --genesis genesis.json", exitCode));
         }
 
         assertThat(reports.get(0))

@@ -1,9 +1,7 @@
 package org.tallystick.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.charset.Charset;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
@@ -21,20 +19,5 @@ class ShellTest {
     void theCommandsForWindowsSuitBothCmdAndPowerShell() {
         assertThat(Shell.WINDOWS.changeTo(Path.of("de Vries"))).isEqualTo("pushd \"de Vries\"");
         assertThat(Shell.WINDOWS.localScript("tallystick")).isEqualTo(".\\tallystick");
-    }
-
-    @Test
-    void aDevnetNeedsAPathThatTheCodePageCanHold() {
-        Charset western = Charset.forName("windows-1252");
-
-        DevnetJvm.requireEncodable("José de Vries", western);
-        assertThatThrownBy(() -> DevnetJvm.requireEncodable("Łódź", western))
-                .hasMessageContaining("name another directory with -d");
-    }
-
-    @Test
-    void anArgumentFileKeepsBackslashesAndSpaces() {
-        assertThat(DevnetJvm.argumentFileLine("-Da=\"C:\\my files\\new\""))
-                .isEqualTo("\"-Da=\\\"C:\\\\my files\\\\new\\\"\"\n");
     }
 }

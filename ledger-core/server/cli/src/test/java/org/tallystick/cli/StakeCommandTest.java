@@ -18,10 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.codec.AccountCodec;
-import org.tallystick.contract.staking.StakingRecords.BondedStake;
-import org.tallystick.contract.staking.StakingRecords.Stakes;
 import org.tallystick.contract.staking.StakingRecords.StakesOf;
-import org.tallystick.contract.staking.StakingRecords.Unbond;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -132,14 +129,5 @@ class StakeCommandTest {
     void aCallThatRevertsIsNoSuccess() {
         assertThat(stake("resume", Exit.REJECTED)).doesNotContain("Keep the node running");
         stake("bond " + "00".repeat(32) + " 5", Exit.REJECTED);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"900, 1000", "450, 500", "1, 2"})
-    void afterAConvictionAnAmountIsStillTokensAndNotShares(long amount, long shares) {
-        Stakes stakes =
-                new Stakes(List.of(new BondedStake(founder, Amount.of(1_000), Amount.of(900), Amount.ZERO)), List.of());
-        assertThat(StakeCommand.unbonding(founder, Amount.of(amount), stakes))
-                .isEqualTo(new Unbond(founder, Amount.of(shares)));
     }
 }

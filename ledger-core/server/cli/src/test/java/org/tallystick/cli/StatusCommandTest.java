@@ -113,7 +113,7 @@ class StatusCommandTest {
 
     @Test
     void theWaitForTheNodeToStartCountsTowardsTheTimeout() {
-        assertThat(run(() -> behind(7), ControlSocket.WAITED + "=PT1H", "status", "--wait", "--timeout", "3600"))
+        assertThat(run(() -> behind(7), "--waited=PT1H", "status", "--wait", "--timeout", "3600"))
                 .isEqualTo(Exit.ATTENTION);
     }
 }
