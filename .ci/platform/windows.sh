@@ -47,7 +47,7 @@ install_cli() {
         "$sources"/*.java
     cp -R "$cli" "$home/cli"
     "${linux_jdk}jar" uf "$home"/cli/lib/tallystick-cli-*.jar \
-        -C classes org/tallystick/cli/UnixSockets.class
+        -C classes org/tallystick/cli/internal/command/UnixSockets.class
     if [ ! -f "$downloads/curl/curl.exe" ] || [ "$sources/Curl.java" -nt "$downloads/curl/curl.exe" ]; then
         rm -rf "$downloads/curl"
         mkdir curl

@@ -1,4 +1,4 @@
-package org.tallystick.cli;
+package org.tallystick.cli.internal.command;
 
 import java.io.IOException;
 import java.net.InetAddress;

@@ -21,4 +21,22 @@ module org.tallystick.cli {
 
     opens org.tallystick.cli to
             info.picocli;
+    opens org.tallystick.cli.internal.command to
+            info.picocli;
+    opens org.tallystick.cli.internal.console to
+            info.picocli;
+    opens org.tallystick.cli.internal.devnet to
+            info.picocli;
+    opens org.tallystick.cli.internal.governance to
+            info.picocli;
+    opens org.tallystick.cli.internal.ledger to
+            info.picocli;
+    opens org.tallystick.cli.internal.node to
+            info.picocli;
+    opens org.tallystick.cli.internal.poll to
+            info.picocli;
+    opens org.tallystick.cli.internal.proof to
+            info.picocli;
+    opens org.tallystick.cli.internal.start to
+            info.picocli;
 }

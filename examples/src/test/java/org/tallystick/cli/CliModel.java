@@ -4,6 +4,7 @@ import java.io.Writer;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.tallystick.cli.internal.console.CallerFiles;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Gives the generator of the CLI reference the parser's model, which is not public. */

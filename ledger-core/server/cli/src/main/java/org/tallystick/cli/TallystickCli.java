@@ -12,6 +12,34 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.tallystick.cli.internal.command.CommandContext;
+import org.tallystick.cli.internal.command.CommandTarget;
+import org.tallystick.cli.internal.command.DevnetLocator;
+import org.tallystick.cli.internal.command.LedgerSettings;
+import org.tallystick.cli.internal.command.Local;
+import org.tallystick.cli.internal.command.OnHost;
+import org.tallystick.cli.internal.command.OptionalExtension;
+import org.tallystick.cli.internal.command.Remote;
+import org.tallystick.cli.internal.command.RunningHost;
+import org.tallystick.cli.internal.command.RunningNode;
+import org.tallystick.cli.internal.console.Arguments;
+import org.tallystick.cli.internal.console.CallerFiles;
+import org.tallystick.cli.internal.console.Exit;
+import org.tallystick.cli.internal.console.Ids;
+import org.tallystick.cli.internal.console.ProcessConsole;
+import org.tallystick.cli.internal.console.Reply;
+import org.tallystick.cli.internal.console.Shell;
+import org.tallystick.cli.internal.console.WindowsText;
+import org.tallystick.cli.internal.devnet.DevnetCommand;
+import org.tallystick.cli.internal.devnet.OnDevnet;
+import org.tallystick.cli.internal.devnet.RunningDevnet;
+import org.tallystick.cli.internal.governance.CodeCommands;
+import org.tallystick.cli.internal.ledger.WatchCommand;
+import org.tallystick.cli.internal.node.StatusCommand;
+import org.tallystick.cli.internal.poll.VerifyPollCommand;
+import org.tallystick.cli.internal.proof.AnchorCommands;
+import org.tallystick.cli.internal.proof.CheckProofCommand;
+import org.tallystick.cli.internal.proof.NotaryCommands;
 import org.tallystick.model.Hash;
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -65,7 +93,7 @@ public final class TallystickCli {
                 .execute(args);
     }
 
-    /** The {@link CommandInterpreter} of every control socket. */
+    /** The {@link org.tallystick.cli.internal.command.CommandInterpreter} of every control socket. */
     static int executeAt(CommandTarget target, CallerFiles files, Writer out, Writer err, String... args) {
         return new TallystickCli(files, Map.of(), out, err, Optional.of(target)).execute(args);
     }

@@ -9,6 +9,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.tallystick.cli.internal.console.Arguments;
+import org.tallystick.cli.internal.console.AtomicFileWriter;
+import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.node.SettingsFile;
 
 /** What is rejected before a command does anything. */

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
+import org.tallystick.cli.internal.console.CallerFiles;
+import org.tallystick.cli.internal.node.StandaloneLedger;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.node.NodeApplication;
 import org.tallystick.node.NodeSettings;

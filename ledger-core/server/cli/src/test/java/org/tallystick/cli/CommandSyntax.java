@@ -14,6 +14,8 @@ import org.tallystick.anchor.contract.Anchors;
 import org.tallystick.anchor.contract.Notary;
 import org.tallystick.ballot.contract.Poll;
 import org.tallystick.bridge.BridgeContract;
+import org.tallystick.cli.internal.console.CallerFiles;
+import org.tallystick.cli.internal.ledger.ContractCommands;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;

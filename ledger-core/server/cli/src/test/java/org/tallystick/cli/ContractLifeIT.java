@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.cli.SteadyLoad.Response;
+import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Signer;

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.fixtures.Programs;
 
 /** Runs {@code tallystick devnet} as a process, and uses it as the guide does. */

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.contract.members.MembersContract;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
+import org.tallystick.cli.internal.console.Exit;
 
 /** The CLI's fee offers on a ledger with fees. The ledger is a tenant, whose settings change without another process. */
 class FeeOptionsIT extends Terminal {

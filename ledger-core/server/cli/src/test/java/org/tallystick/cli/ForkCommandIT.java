@@ -19,6 +19,8 @@ import org.tallystick.api.DivergenceEvidence;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.cli.internal.command.RunningNode;
+import org.tallystick.cli.internal.console.CallerFiles;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.consensus.registry.EngineRegistry;
 import org.tallystick.crypto.PrivateKey;

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.cli.internal.console.Exit;
 
 @Tag("smoke")
 class FourOrganisationsIT extends Terminal {

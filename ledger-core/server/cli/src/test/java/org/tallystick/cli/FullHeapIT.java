@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.Scanner;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.tallystick.cli.internal.console.Exit;
 
 /** A node's process in which something keeps the heap nearly full. */
 class FullHeapIT extends Terminal {

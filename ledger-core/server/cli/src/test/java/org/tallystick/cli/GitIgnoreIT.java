@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.bootstrap.LedgerBuilder;
+import org.tallystick.cli.internal.console.CallerFiles;
+import org.tallystick.cli.internal.devnet.DevnetFiles;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;

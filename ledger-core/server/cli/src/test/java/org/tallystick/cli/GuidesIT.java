@@ -20,6 +20,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.tallystick.cli.internal.console.CallerFiles;
+import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonText;
 

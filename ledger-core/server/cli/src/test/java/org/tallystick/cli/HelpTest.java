@@ -8,6 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.cli.internal.console.Exit;
+import org.tallystick.cli.internal.node.StatusCommand;
 import picocli.CommandLine;
 
 @Tag("slow")

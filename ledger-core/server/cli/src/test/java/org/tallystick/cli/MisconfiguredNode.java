@@ -12,6 +12,8 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.bootstrap.LedgerBuilder;
+import org.tallystick.cli.internal.command.ControlSocket;
+import org.tallystick.cli.internal.command.RunningNode;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.spi.transport.NetworkContext;
 import org.tallystick.spi.transport.Transport;

@@ -10,6 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.GenesisFile;
+import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.LedgerTemplate;
 import org.tallystick.node.SettingsFile;

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.cli.internal.console.Exit;
 
 /** {@code DeveloperJourneyIT} and {@code NewProjectIT} build and run the projects. */
 class NewProjectCommandTest {

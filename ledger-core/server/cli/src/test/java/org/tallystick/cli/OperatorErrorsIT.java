@@ -10,6 +10,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.tallystick.cli.internal.console.Exit;
 
 class OperatorErrorsIT extends Terminal {
     private void fails(String command, Exit exit, String text, String... setting) {

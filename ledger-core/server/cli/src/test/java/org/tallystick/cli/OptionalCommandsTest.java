@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
+import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;

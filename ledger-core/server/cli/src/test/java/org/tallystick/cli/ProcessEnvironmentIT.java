@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.fixtures.Programs;
 
 /** The CLI behind its real launcher, as cron and systemd start it: no locale, no HOME, no terminal, and any umask. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Ledger;
+import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.node.cluster.LocalCluster;
 
 /** A standalone node is restored from the backup of another, and its operator follows the remedy that it prints. */

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.cli.internal.console.CallerFiles;
 import org.tallystick.consensus.pow.PowSettings;
 import org.tallystick.consensus.registry.EngineRegistry;
 import org.tallystick.crypto.Sha256;

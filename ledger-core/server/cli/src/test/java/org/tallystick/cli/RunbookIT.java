@@ -26,6 +26,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.function.Executable;
 import org.tallystick.api.Health.Cause;
+import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.fixtures.Programs;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.node.SettingsFile;

@@ -17,6 +17,7 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.SubmitResult;
+import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.node.NodeSettings;

@@ -3,6 +3,7 @@ package org.tallystick.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.tallystick.cli.internal.console.Exit;
 
 /** Runs the staking guide: one founding member, and a non-member that becomes a validator and takes over the ledger. */
 class StakeCommandsIT extends Terminal {

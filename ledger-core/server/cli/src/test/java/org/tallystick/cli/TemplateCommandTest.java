@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.node.LedgerTemplate;
 
 class TemplateCommandTest extends Terminal {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.tallystick.cli.internal.console.Exit;
 
 /** Types the commands of {@code run/tenants.md}, in their order. Each host is a process. */
 class TenantsGuideIT extends Terminal {

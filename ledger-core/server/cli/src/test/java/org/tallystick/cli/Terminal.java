@@ -20,38 +20,40 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.cli.internal.console.CallerFiles;
+import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonText;
 
 /** Types commands in a directory. Nodes are processes of their own. */
 @Timeout(400)
-abstract class Terminal {
+public abstract class Terminal {
     @TempDir
-    Path directory;
+    public Path directory;
 
     final Map<String, String> environment = new HashMap<>(Map.of("TALLYSTICK_PROJECTION", "false"));
     private final Map<String, Process> nodes = new HashMap<>();
 
-    record Typed(Exit exit, String out, String err) {}
+    public record Typed(Exit exit, String out, String err) {}
 
-    Typed type(String node, String command) {
+    public Typed type(String node, String command) {
         return typeWords(("-d " + node + " " + command).split(" "));
     }
 
-    Typed typeWords(String... words) {
+    public Typed typeWords(String... words) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int code = new TallystickCli(CallerFiles.in(directory), environment, out, err, Optional.empty()).execute(words);
         return new Typed(Exit.values()[code], withUnixLineEnds(out), withUnixLineEnds(err));
     }
 
-    String ok(String node, String command) {
+    public String ok(String node, String command) {
         Typed typed = type(node, command);
         assertThat(typed.exit()).as("%s: %s", command, typed).isEqualTo(Exit.OK);
         return typed.out();
     }
 
-    String member(String name, String node, String command) throws MalformedException {
+    public String member(String name, String node, String command) throws MalformedException {
         return JsonText.parse(ok(node, command + " --json")).members().get(name).text();
     }
 
@@ -78,7 +80,7 @@ abstract class Terminal {
                         .orElseThrow();
     }
 
-    ProcessBuilder java(String classPath, Class<?> main, String... words) {
+    public ProcessBuilder java(String classPath, Class<?> main, String... words) {
         ProcessBuilder command = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
@@ -93,7 +95,7 @@ abstract class Terminal {
                 .redirectError(ProcessBuilder.Redirect.appendTo(new File("target/nodes.log")));
     }
 
-    Process start(String node, ProcessBuilder command) throws IOException {
+    public Process start(String node, ProcessBuilder command) throws IOException {
         nodes.put(node, command.start());
         return nodes.get(node);
     }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.tallystick.api.GenesisFile;
+import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.SettingsFile;
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.ballot.Trustee;
+import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.model.Hash;
 
 /** The steps of the trustee's guide. The services of the two other organisations share the node. */

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.model.Hash;
 
 /** The other organisations consent, and have no service. */

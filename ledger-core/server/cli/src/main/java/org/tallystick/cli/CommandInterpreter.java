@@ -1,9 +1,0 @@
-package org.tallystick.cli;
-
-import java.io.Writer;
-
-/** Parses and runs the command lines that arrive at a control socket. The entry point supplies it, since it knows all commands. */
-interface CommandInterpreter {
-    /** Runs a command line against a target, and returns its exit code. Blocks; called on several threads at once. */
-    int execute(CommandTarget target, CallerFiles files, Writer out, Writer err, String... args);
-}

@@ -1,0 +1,2 @@
+/** The commands that govern the network: admission, proposals, votes, stake, code and recovery. */
+package org.tallystick.cli.internal.governance;

@@ -1,0 +1,2 @@
+/** The commands for polls, which need the ballot extension. */
+package org.tallystick.cli.internal.poll;

@@ -1,0 +1,18 @@
+package org.tallystick.cli.internal.devnet;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.consensus.bft.BftEngine;
+
+/** Writes the directory of a devnet with one node, and starts nothing. */
+public final class DevnetFiles {
+    private DevnetFiles() {}
+
+    public static void write(Path path) throws IOException {
+        try (DevnetDirectory devnet = DevnetDirectory.lock(Optional.of(path))) {
+            devnet.create(1, new BftEngine(), List.of(), List.of());
+        }
+    }
+}
