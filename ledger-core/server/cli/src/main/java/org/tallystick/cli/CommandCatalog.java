@@ -8,6 +8,34 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.cli.internal.command.OptionalExtension;
+import org.tallystick.cli.internal.console.Exit;
+import org.tallystick.cli.internal.devnet.DevnetCommand;
+import org.tallystick.cli.internal.governance.AdmitAccountCommand;
+import org.tallystick.cli.internal.governance.CodeCommands;
+import org.tallystick.cli.internal.governance.ProposeCommand;
+import org.tallystick.cli.internal.governance.RecoverCommands;
+import org.tallystick.cli.internal.governance.StakeCommand;
+import org.tallystick.cli.internal.governance.VoteCommand;
+import org.tallystick.cli.internal.ledger.ContractCommands;
+import org.tallystick.cli.internal.ledger.HistoryCommand;
+import org.tallystick.cli.internal.ledger.KeyValueCommands;
+import org.tallystick.cli.internal.ledger.LogCommands;
+import org.tallystick.cli.internal.ledger.ReadCommand;
+import org.tallystick.cli.internal.ledger.ShowCommands;
+import org.tallystick.cli.internal.node.ForkCommand;
+import org.tallystick.cli.internal.node.NetworkSetupCommands;
+import org.tallystick.cli.internal.node.RunCommand;
+import org.tallystick.cli.internal.node.StatusCommand;
+import org.tallystick.cli.internal.node.StoreCommands;
+import org.tallystick.cli.internal.node.TenantCommands;
+import org.tallystick.cli.internal.poll.PollCommands;
+import org.tallystick.cli.internal.proof.AnchorCommands;
+import org.tallystick.cli.internal.proof.CheckProofCommand;
+import org.tallystick.cli.internal.proof.CheckpointCommand;
+import org.tallystick.cli.internal.proof.ProveCommand;
+import org.tallystick.cli.internal.start.NewProjectCommand;
+import org.tallystick.cli.internal.start.TestnetCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -53,7 +81,7 @@ final class CommandCatalog {
                     "Prove to third parties",
                     ProveCommand.class,
                     CheckProofCommand.class,
-                    StoreCommands.WriteCheckpoint.class,
+                    CheckpointCommand.class,
                     AnchorCommands.class),
             new Task(
                     "Govern the network",

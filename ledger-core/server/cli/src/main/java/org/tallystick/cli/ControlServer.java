@@ -9,6 +9,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
+import org.tallystick.cli.internal.command.CommandTarget;
+import org.tallystick.cli.internal.command.ControlSocket;
+import org.tallystick.cli.internal.command.RunningHost;
+import org.tallystick.cli.internal.command.RunningNode;
 import org.tallystick.node.NodeHost;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.SettingException;
@@ -50,7 +54,7 @@ public final class ControlServer implements LedgerService {
             ServerSocketChannel opened = ControlSocket.listen(settings);
             socket = opened;
             threads.submit(() -> {
-                ControlSocket.serve(opened, target, threads);
+                ControlSocket.serve(opened, target, TallystickCli::executeAt, threads);
                 return null;
             });
         } catch (IOException | SettingException | UnsupportedOperationException e) {

@@ -18,6 +18,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
+import org.tallystick.cli.internal.command.JarOptions;
+import org.tallystick.cli.internal.command.RunningNode;
+import org.tallystick.cli.internal.console.CallerFiles;
+import org.tallystick.cli.internal.node.StandaloneLedger;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.model.Validator;
@@ -39,7 +43,7 @@ class AddValidatorIT extends Terminal {
 
     private Ledger run(String name) throws IOException {
         NodeSettings settings = NodeSettings.load(directory.resolve(name), environment);
-        Ledger ledger = RunCommand.open(settings, new StartProgress(line -> {}), health -> {});
+        Ledger ledger = StandaloneLedger.open(settings);
         opened.put(name, new RunningNode(ledger, settings));
         return ledger;
     }

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
+import org.tallystick.cli.internal.console.CallerFiles;
+import org.tallystick.cli.internal.node.StandaloneLedger;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.node.NodeApplication;
 import org.tallystick.node.NodeSettings;
@@ -129,7 +131,7 @@ class ChangedApplicationTest {
     }
 
     private static Ledger open(NodeSettings settings) {
-        Ledger ledger = RunCommand.open(settings, new StartProgress(line -> {}), health -> {});
+        Ledger ledger = StandaloneLedger.open(settings);
         ledger.ready().join();
         return ledger;
     }

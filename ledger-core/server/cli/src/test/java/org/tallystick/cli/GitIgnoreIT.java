@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.bootstrap.LedgerBuilder;
+import org.tallystick.cli.internal.console.CallerFiles;
+import org.tallystick.cli.internal.devnet.DevnetFiles;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
@@ -145,9 +147,7 @@ class GitIgnoreIT {
             NodeHost.builder(settings).open().close();
         }
         LocalCluster.in(project.resolve("cluster")).create().close();
-        try (DevnetDirectory devnet = DevnetDirectory.lock(Optional.of(project.resolve("devnet")))) {
-            devnet.create(1, new BftEngine(), List.of(), List.of());
-        }
+        DevnetFiles.write(project.resolve("devnet"));
 
         assertThat(staged()).containsExactly("App.java");
     }

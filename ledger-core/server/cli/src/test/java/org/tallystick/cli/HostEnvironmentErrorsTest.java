@@ -20,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.cli.internal.command.ControlSocket;
+import org.tallystick.cli.internal.command.RunningHost;
 import org.tallystick.node.NodeHost;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
@@ -102,7 +104,7 @@ class HostEnvironmentErrorsTest extends Terminal {
         host.suspend("stuck");
         try (ServerSocketChannel control = ControlSocket.listen(settings)) {
             threads.submit(() -> {
-                ControlSocket.serve(control, new RunningHost(host, settings));
+                ControlSocket.serve(control, new RunningHost(host, settings), TallystickCli::executeAt);
                 return null;
             });
             List<Future<Typed>> piledUp = Stream.generate(

@@ -20,6 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBusyException;
+import org.tallystick.cli.internal.command.ControlSocket;
+import org.tallystick.cli.internal.command.RunningNode;
+import org.tallystick.cli.internal.console.Exit;
+import org.tallystick.cli.internal.node.StandaloneLedger;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.store.Content;
@@ -44,10 +48,13 @@ class LogAndKeyValueCommandsTest extends Terminal {
     @Test
     void theStoresAreActivatedWrittenReadWatchedAndProven() throws Exception {
         NodeSettings settings = createNetwork();
-        try (Ledger ledger = RunCommand.open(settings, new StartProgress(line -> {}), health -> {});
+        try (Ledger ledger = StandaloneLedger.open(settings);
                 ServerSocketChannel control = ControlSocket.listen(settings)) {
             new Thread(new FutureTask<>(() -> {
-                        ControlSocket.serve(control, new RunningNode(withFailingBarrier(ledger), settings));
+                        ControlSocket.serve(
+                                control,
+                                new RunningNode(withFailingBarrier(ledger), settings),
+                                TallystickCli::executeAt);
                         return null;
                     }))
                     .start();
@@ -214,7 +221,7 @@ class LogAndKeyValueCommandsTest extends Terminal {
         assertThat(ok("a", "check-proof entry.proof --genesis a/genesis.json"))
                 .containsPattern(
                         "The log audit has entry 4, appended by account " + clerk + " at 2\\S+Z in transaction")
-                .contains("\n    text: \"live\"\n", ProofVerdict.PROVEN.line);
+                .contains("\n    text: \"live\"\n", "Verdict: the facts above are proven.");
         ok("a", "log prove audit 2 bytes.proof");
         assertThat(ok("a", "check-proof bytes.proof --genesis a/genesis.json --json"))
                 .contains("has entry 2", "bytes: 00ff", "\"verdict\":\"PROVEN\"");

@@ -12,6 +12,8 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.bootstrap.LedgerBuilder;
+import org.tallystick.cli.internal.command.ControlSocket;
+import org.tallystick.cli.internal.command.RunningNode;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.spi.transport.NetworkContext;
 import org.tallystick.spi.transport.Transport;
@@ -31,7 +33,7 @@ final class MisconfiguredNode {
                 .clock(new HostClock());
         try (Ledger ledger = builder.open();
                 ServerSocketChannel control = ControlSocket.listen(settings)) {
-            ControlSocket.serve(control, new RunningNode(ledger, settings));
+            ControlSocket.serve(control, new RunningNode(ledger, settings), TallystickCli::executeAt);
         }
     }
 

@@ -30,6 +30,10 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.api.Retention;
+import org.tallystick.cli.internal.command.ControlSocket;
+import org.tallystick.cli.internal.command.RunningNode;
+import org.tallystick.cli.internal.console.CallerFiles;
+import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
@@ -81,7 +85,7 @@ class NotaryCommandsIT {
                 "", Map.of(Setting.DIRECTORY, directory.resolve("ledger").toString()));
         socket = ControlSocket.listen(settings);
         var unused = serving.submit(() -> {
-            ControlSocket.serve(socket, new RunningNode(ledger, settings));
+            ControlSocket.serve(socket, new RunningNode(ledger, settings), TallystickCli::executeAt);
             return null;
         });
     }

@@ -19,6 +19,10 @@ import org.tallystick.api.FinalBlock;
 import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Projection;
+import org.tallystick.cli.internal.command.ControlSocket;
+import org.tallystick.cli.internal.command.RunningNode;
+import org.tallystick.cli.internal.console.Exit;
+import org.tallystick.cli.internal.node.StandaloneLedger;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.Bytes;
 import org.tallystick.node.NodeSettings;
@@ -40,7 +44,7 @@ class PruneCommandTest extends Terminal {
 
     private static void serve(ServerSocketChannel control, Ledger ledger, NodeSettings settings) {
         new Thread(new FutureTask<>(() -> {
-                    ControlSocket.serve(control, new RunningNode(ledger, settings));
+                    ControlSocket.serve(control, new RunningNode(ledger, settings), TallystickCli::executeAt);
                     return null;
                 }))
                 .start();
@@ -51,7 +55,7 @@ class PruneCommandTest extends Terminal {
     void aRunningAndAStoppedNodeArePruned() throws Exception {
         NodeSettings settings = developmentSettings();
         long head;
-        try (Ledger ledger = RunCommand.open(settings, new StartProgress(line -> {}), health -> {});
+        try (Ledger ledger = StandaloneLedger.open(settings);
                 ServerSocketChannel control = ControlSocket.listen(settings)) {
             serve(control, ledger, settings);
             AccountClient account = settings.client(ledger);
@@ -107,7 +111,7 @@ class PruneCommandTest extends Terminal {
     void theRemedyThatHealthNamesForAFullDiskWorks() throws Exception {
         directory = Files.createTempDirectory(Path.of(System.getProperty("tallystick.small.disk")), "cli");
         NodeSettings settings = developmentSettings();
-        try (Ledger ledger = RunCommand.open(settings, new StartProgress(line -> {}), health -> {});
+        try (Ledger ledger = StandaloneLedger.open(settings);
                 ServerSocketChannel control = ControlSocket.listen(settings)) {
             serve(control, ledger, settings);
             KeyValueStore store = ledger.keyValueStore("bulk").as(settings.client(ledger));

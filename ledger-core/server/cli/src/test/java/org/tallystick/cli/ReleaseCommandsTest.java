@@ -17,6 +17,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
+import org.tallystick.cli.internal.command.ControlSocket;
+import org.tallystick.cli.internal.command.RunningNode;
+import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.JsonText;
 import org.tallystick.contract.registry.RegistryContract;
@@ -93,7 +96,7 @@ class ReleaseCommandsTest extends Terminal {
         try (Ledger ledger = settings.builder(List.of()).open();
                 ServerSocketChannel control = ControlSocket.listen(settings)) {
             new Thread(new FutureTask<>(() -> {
-                        ControlSocket.serve(control, new RunningNode(ledger, settings));
+                        ControlSocket.serve(control, new RunningNode(ledger, settings), TallystickCli::executeAt);
                         return null;
                     }))
                     .start();

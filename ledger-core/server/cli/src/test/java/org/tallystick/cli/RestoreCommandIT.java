@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.cli.internal.console.CallerFiles;
 import org.tallystick.consensus.pow.PowSettings;
 import org.tallystick.consensus.registry.EngineRegistry;
 import org.tallystick.crypto.Sha256;
@@ -21,6 +22,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
 import org.tallystick.node.Notebook;
+import org.tallystick.node.SettingsFile;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.support.AtomicFiles;
 
@@ -61,7 +63,7 @@ class RestoreCommandIT {
                 .replace("100 euros", "900 euros")
                 .getBytes(StandardCharsets.ISO_8859_1);
         Sha256.hash(Arrays.copyOf(edited, edited.length - Hash.SIZE)).copyTo(edited, edited.length - Hash.SIZE);
-        Files.writeString(directory.resolve(TallystickCli.FILE), "");
+        Files.writeString(directory.resolve(SettingsFile.NAME), "");
 
         assertThat(restore(Files.write(directory.resolve("edited"), edited))).contains("was modified");
         assertThat(AtomicFiles.namesIn(directory)).doesNotContain("store", "restoring");

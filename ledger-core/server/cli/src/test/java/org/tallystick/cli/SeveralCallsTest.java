@@ -26,6 +26,9 @@ import org.tallystick.api.CallBatch;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
+import org.tallystick.cli.internal.command.RunningNode;
+import org.tallystick.cli.internal.console.CallerFiles;
+import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
@@ -232,8 +235,8 @@ class SeveralCallsTest {
                 node.settings().client(node.ledger()).callInOrder(runs).join()) {
             String file = "step" + reports.size() + ".proof";
             run("prove " + file + " " + result.receipt().transactionId(), Exit.OK);
-            ProofVerdict verdict = reports.isEmpty() ? ProofVerdict.SUCCEEDED : ProofVerdict.NO_EFFECT;
-            reports.add(run("check-proof " + file + " --genesis genesis.json", verdict.exitCode));
+            int exitCode = reports.isEmpty() ? 0 : 4; // the second step had no effect
+            reports.add(run("check-proof " + file + " --genesis genesis.json", exitCode));
         }
 
         assertThat(reports.get(0))

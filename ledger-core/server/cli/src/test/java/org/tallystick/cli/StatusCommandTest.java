@@ -19,6 +19,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Projection;
+import org.tallystick.cli.internal.command.RunningNode;
+import org.tallystick.cli.internal.console.CallerFiles;
+import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 
@@ -113,7 +116,7 @@ class StatusCommandTest {
 
     @Test
     void theWaitForTheNodeToStartCountsTowardsTheTimeout() {
-        assertThat(run(() -> behind(7), ControlSocket.WAITED + "=PT1H", "status", "--wait", "--timeout", "3600"))
+        assertThat(run(() -> behind(7), "--waited=PT1H", "status", "--wait", "--timeout", "3600"))
                 .isEqualTo(Exit.ATTENTION);
     }
 }
