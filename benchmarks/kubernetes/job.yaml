@@ -1,4 +1,4 @@
-# One measured run: pod 0 is the load generator, and each other pod a validator. See ledger-core/docs/extend/real-networks.md.
+# One measured run: pod 0 is the load generator, and each other pod a validator. See ledger-core/docs/extend/benchmarks.md.
 apiVersion: batch/v1
 kind: Job
 metadata: {name: tallystick-bench}

@@ -63,7 +63,7 @@ import picocli.CommandLine.ScopeType;
             "",
             "The variable BENCH_JVM replaces the flags with which the script starts Java.",
             "Cluster nodes then run without JIT tuning.",
-            "Results are in ledger-core/docs/reference/results.md."
+            "Results are in ledger-core/docs/reference/performance.md."
         })
 public final class Bench {
     @Option(

@@ -54,7 +54,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Nodes use the JIT settings of the standalone node, unless BENCH_JVM is set.",
-            "See workloads.md and real-networks.md in ledger-core/docs/extend."
+            "See ledger-core/docs/extend/benchmarks.md."
         })
 public final class ClusterCommand implements Callable<Integer> {
     private static final int DEFAULT_CLIENTS = 50;

@@ -8,7 +8,7 @@ import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.Backoff;
 import org.tallystick.support.RetryPolicy;
 
-/** The service of {@code extend/background-tasks.md}. */
+/** The service of {@code extend/extensions.md}. */
 final class Archiver implements LedgerService {
     private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.consensus.EnginePolicy;
 
-/** The tables of what engines declare about themselves, for the report and for the reference page on the research engines. */
+/** The tables of what engines declare about themselves, for the report. The manual repeats the policies. */
 final class PolicyTables {
     private PolicyTables() {}
 

@@ -105,7 +105,7 @@ record ProtocolModel(String source, Map<Quantity, Prediction> predictions) {
     /** Each block takes a proposal, acknowledgements and a seal. A block is final with ⌊n/2⌋ blocks on top. */
     private static ProtocolModel proofOfAuthority() {
         return model(
-                "No paper; the reference page consensus-poa.md",
+                "No paper; the reference page consensus-poa-pow.md",
                 formula("(3⌊n/2⌋ + 2)δ", n -> 3 * Math.floor(n / 2.0) + 2),
                 formula("(3⌊n/2⌋ + 3)δ", n -> 3 * Math.floor(n / 2.0) + 3),
                 delays(3),

@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
             "Measures block time and confirmation time in message delays, with honest and with crashed leaders."
                     + " Prints a table, and writes CSV and charts. Most of the time goes to 300 validators."
         },
-        footer = "%nledger-core/docs/extend/simplex.md defines the metrics.")
+        footer = "%nledger-core/docs/extend/comparing-engines.md defines the metrics.")
 final class SimplexCommand implements Callable<Integer> {
     /** Larger clusters take minutes per run, so they run only the cases from the paper. */
     private static final int MAX_FOR_ALL_CASES = 100;

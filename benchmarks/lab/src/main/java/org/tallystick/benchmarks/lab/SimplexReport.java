@@ -71,7 +71,7 @@ record SimplexReport(List<SimplexRow> rows) {
                         "Every message takes δ = " + any.delay().toMillis() + " ms. The view timeout is 3Δ, with Δ = "
                                 + any.bound().toMillis() + " ms. Times are in multiples of δ.",
                         "The paper is Chan and Pass, Simplex Consensus, TCC 2023. Its values are upper bounds."
-                                + " ledger-core/docs/extend/simplex.md defines each metric and explains the differences."),
+                                + " ledger-core/docs/extend/comparing-engines.md explains the metrics and the differences."),
                 List.of(
                         honestChart(),
                         crashedChart(),

@@ -33,11 +33,21 @@ class PolicyTablesTest {
 
     /** If this fails, copy the expected table into the page. */
     @Test
-    void theReferencePageHasTheTablesOfTheReport() throws IOException {
-        Path page = Checkout.root().resolve("ledger-core/docs/reference/research-engines.md");
+    void theManualHasThePoliciesOfTheReport() throws IOException {
+        Path page = Checkout.root().resolve("ledger-core/docs/extend/comparing-engines.md");
 
-        assertThat(Files.readString(page).replace("\r\n", "\n"))
-                .contains(markdown(PolicyTables.policies(ENGINES)))
-                .contains(markdown(PolicyTables.deviations(ENGINES)));
+        assertThat(Files.readString(page).replace("\r\n", "\n")).contains(markdown(PolicyTables.policies(ENGINES)));
+    }
+
+    @Test
+    void eachDeviationIsInOneRowThatNamesItsEngine() {
+        List<List<String>> rows = PolicyTables.deviations(ENGINES).rows();
+
+        for (ConsensusEngine engine : ENGINES) {
+            assertThat(engine.deviations()).isNotEmpty().allSatisfy(deviation -> assertThat(rows)
+                    .filteredOn(row -> row.get(1).contains(deviation))
+                    .singleElement()
+                    .satisfies(row -> assertThat(row.get(0).split(", ")).contains(engine.name())));
+        }
     }
 }

@@ -116,18 +116,11 @@ class BenchTest {
         for (String document : List.of(
                 "CONTRIBUTING.md",
                 "ledger-core/docs/reference/performance.md",
-                "ledger-core/docs/reference/results.md",
-                "ledger-core/docs/extend/workloads.md",
-                "ledger-core/docs/extend/costs.md",
-                "ledger-core/docs/extend/real-networks.md",
-                "ledger-core/docs/extend/lab.md",
-                "ledger-core/docs/extend/simplex.md",
+                "ledger-core/docs/extend/benchmarks.md",
+                "ledger-core/docs/extend/simulator.md",
                 "ledger-core/docs/extend/comparing-engines.md",
-                "ledger-core/docs/extend/conformance.md",
                 "ledger-core/docs/extend/writing-an-engine.md",
-                "benchmarks/lab/src/assembly/README.txt",
-                "ledger-core/docs/reference/benchmarks.md",
-                "ledger-core/docs/reference/simulator.md")) {
+                "benchmarks/lab/src/assembly/README.txt")) {
             Matcher matcher =
                     DOCUMENTED_COMMAND.matcher(Files.readString(Checkout.root().resolve(document)));
             matcher.results().forEach(match -> commands.add(match.group(1).strip()));

@@ -29,13 +29,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows {@code writing-an-extension.md} in a folder outside the repository, with javac and jar instead of Maven. The extension
+ * Follows {@code extensions.md} in a folder outside the repository, with javac and jar instead of Maven. The extension
  * and the node see only the packaged jars, not the class path of this test.
  */
 @Timeout(300)
 @Tag("smoke")
 class ExtensionGuideIT {
-    private static final Path GUIDE = Path.of("../../docs/extend/writing-an-extension.md");
+    private static final Path GUIDE = Path.of("../../docs/extend/extensions.md");
     private static final Pattern FILE =
             Pattern.compile("[Ss]ave\\sthis\\sas\\s`([^`]+)`:\n\n```\\w*\n(.*?)```", Pattern.DOTALL);
     private static final Pattern OF_AN_EXTENSION = Pattern.compile("tallystick-(anchor|ballot|relay)-.*");

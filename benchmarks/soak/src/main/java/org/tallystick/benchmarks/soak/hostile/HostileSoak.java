@@ -14,7 +14,7 @@ import org.tallystick.benchmarks.fixture.TemporaryDirectory;
 import org.tallystick.benchmarks.soak.hostile.HonestLoad.Window;
 import picocli.CommandLine;
 
-/** Tests a ledger of four organisations under insider and external attacks; see {@code ledger-core/docs/reference/benchmarks.md}. */
+/** Tests a ledger of four organisations under insider and external attacks. */
 @CommandLine.Command(
         name = "hostile",
         sortOptions = false,
