@@ -23,10 +23,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.cli.TallystickCli;
 
-/** Follows {@code an-application.md} with javac instead of Maven, and a standalone node in a separate process. */
+/** Follows {@code application-kit.md} with javac instead of Maven, and a standalone node in a separate process. */
 @Timeout(300)
 class ApplicationGuideIT extends InBrowser {
-    private static final Path GUIDE = Path.of("../../examples/municipality/docs/kit/an-application.md");
+    private static final Path GUIDE = Path.of("../../examples/municipality/docs/kit/application-kit.md");
     private static final Pattern FILE =
             Pattern.compile("[Ss]ave \\w+ as\\s`([^`]+)`:\n\n```\\w*\n(.*?)```", Pattern.DOTALL);
     private static final Pattern COMMAND = Pattern.compile("(?m)^tallystick (.*)$");

@@ -18,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the sign-in guide's commands for the key sets, in a town's directory that has no network and no provider yet. */
 class KeySetGuideIT {
-    private static final Path GUIDE = Path.of("../municipality/docs/kit/set-up-sign-in.md");
+    private static final Path GUIDE = Path.of("../municipality/docs/integrations.md");
 
     @TempDir
     private Path workingDirectory;
