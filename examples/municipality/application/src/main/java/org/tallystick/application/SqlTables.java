@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.util.List;
 import org.tallystick.api.LedgerBusyException;
 
-/** Queries the SQL projection, whose tables are described in {@code ledger-core/docs/reference/sql-projection.md}. Thread-safe. */
+/** Queries the SQL projection, whose tables are described in {@code ledger-core/docs/start/sql.md}. Thread-safe. */
 public interface SqlTables {
     /** The maximum number of rows in a result. */
     int MAX_ROWS = 100_000;

@@ -16,7 +16,7 @@ import org.tallystick.certificates.contract.CertificateRecords.Kind;
  * @param shown present if the claims are authentic: when valid, revoked, not yet valid, or expired before its key
  */
 public record CertificateVerdict(Status status, long height, Instant asOf, Optional<Shown> shown) {
-    /** Valid, or the first failed check. See {@code docs/contracts/certificates.md} for the order of checks. */
+    /** Valid, or the first failed check. See {@code docs/certificate-formats.md} for the order of checks. */
     public enum Status {
         /** Signed by an admitted key within its terms, not revoked, and within its validity period. */
         VALID,

@@ -21,7 +21,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * The compact certificate format for QR codes, specified in {@code docs/contracts/certificates.md}.
+ * The compact certificate format for QR codes, specified in {@code docs/certificate-formats.md}.
  *
  * @param header what is always shown
  * @param parts one for each field of the kind, in order

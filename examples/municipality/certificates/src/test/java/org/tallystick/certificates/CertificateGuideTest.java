@@ -37,7 +37,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.ContractTestHarness;
 
-/** The code of {@code docs/contracts/issue-certificates.md}. */
+/** Issues and verifies certificates. {@code docs/certificate-formats.md} shows parts of this code. */
 @Tag("slow")
 class CertificateGuideTest {
     private final ContractTestHarness harness = new ContractTestHarness(new Certificates());

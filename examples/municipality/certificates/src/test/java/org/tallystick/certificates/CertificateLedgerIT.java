@@ -79,7 +79,7 @@ class CertificateLedgerIT {
                 Path.of("target/cases.json"),
                 JsonText.print(JsonText.object(
                         "about",
-                                "Written by CertificateLedgerIT. Every checker must give these verdicts; see docs/contracts/certificates.md.",
+                                "Written by CertificateLedgerIT. Every checker must give these verdicts; see docs/certificate-formats.md.",
                         "genesis", GenesisCodec.encode(genesis).toHex(),
                         "olderKnowledge", older.toHex(),
                         "knowledge", file.toHex(),

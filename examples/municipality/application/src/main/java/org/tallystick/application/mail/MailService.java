@@ -19,7 +19,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.node.NodeApplication.Option;
 
-/** Adds e-mail to an application. {@code Application} installs it; see {@code examples/municipality/docs/kit/e-mail.md}. */
+/** Adds e-mail to an application. {@code Application} installs it; see {@code examples/municipality/docs/integrations.md}. */
 public final class MailService {
     /** The settings {@code application.mail.*}. */
     public static final List<Option> OPTIONS = MailSettings.OPTIONS;

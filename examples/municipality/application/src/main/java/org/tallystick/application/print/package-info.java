@@ -1,5 +1,5 @@
 /**
  * The implementation of {@link org.tallystick.application.PrintService}, and the file format that a print service reads.
- * See {@code examples/municipality/docs/kit/print-service.md}.
+ * See {@code examples/municipality/docs/integrations.md}.
  */
 package org.tallystick.application.print;

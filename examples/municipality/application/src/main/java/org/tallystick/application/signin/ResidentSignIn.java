@@ -19,7 +19,7 @@ import org.tallystick.node.NodeApplication.Values;
 /**
  * Sign-in for residents through an identity broker, such as one for DigiD. A browser generates a key, and the broker
  * authenticates its user. The node then binds the key to that resident for a short session, which {@link Access#resident} accepts.
- * Nothing is written to the ledger, and no staff key takes part. See {@code examples/municipality/docs/kit/set-up-sign-in.md}.
+ * Nothing is written to the ledger, and no staff key takes part. See {@code examples/municipality/docs/integrations.md}.
  */
 public final class ResidentSignIn {
     private static final String PREFIX = "resident-sign-in.";

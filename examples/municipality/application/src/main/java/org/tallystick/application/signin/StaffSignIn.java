@@ -33,7 +33,7 @@ import org.tallystick.node.NodeApplication;
  * Single sign-on for the staff of the organisation that runs a node. A browser generates a session key, and an identity
  * provider authenticates its user. The sign-in key then enrols the session key under the user's pseudonym and grants it
  * expiring roles. A session key can sign orders only if a confirmed device vouches for it. The governors authorise the sign-in
- * key with {@link org.tallystick.application.bootstrap.Mandate#signIn}. See {@code examples/municipality/docs/kit/set-up-sign-in.md}.
+ * key with {@link org.tallystick.application.bootstrap.Mandate#signIn}. See {@code examples/municipality/docs/integrations.md}.
  *
  * <p>Not thread-safe: configure it, then {@link #install} it. Invalid values throw {@link IllegalArgumentException}.
  */

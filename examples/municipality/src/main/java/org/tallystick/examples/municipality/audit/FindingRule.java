@@ -1,6 +1,6 @@
 package org.tallystick.examples.municipality.audit;
 
-/** The audit rules, most severe first. {@code docs/audit.md} gives each rule's thresholds. */
+/** The audit rules, most severe first. Their thresholds are constants in the classes that apply them. */
 public enum FindingRule {
     /** Some rules could not be evaluated, for example because a list was too long. The others ran normally. */
     RULES_NOT_APPLIED,

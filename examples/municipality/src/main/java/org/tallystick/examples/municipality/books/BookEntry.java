@@ -3,7 +3,7 @@ package org.tallystick.examples.municipality.books;
 import java.util.List;
 
 /**
- * An accounting entry as delivered to a financial system. Specified in {@code docs/financial-system.md}; fields may be added
+ * An accounting entry as delivered to a financial system. Specified in {@code docs/integrations.md}; fields may be added
  * but never changed.
  *
  * @param key the idempotency key

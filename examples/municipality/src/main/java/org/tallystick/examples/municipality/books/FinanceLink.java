@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Connection to an organisation's financial system, as specified in {@code docs/financial-system.md}. Methods block and are
+ * Connection to an organisation's financial system, as specified in {@code docs/integrations.md}. Methods block and are
  * safe to retry after a failure or crash. One thread at a time may deliver, and one may read and acknowledge reports.
  */
 interface FinanceLink {

@@ -13,7 +13,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxItems;
 import org.tallystick.officefiles.lists.ColumnMapping;
 
-/** Officers' operations on uploaded lists, and their responses. See {@code docs/families.md}. */
+/** Officers' operations on uploaded lists, and their responses. See {@code docs/kindpakket.md}. */
 public final class ListOperations {
     private ListOperations() {}
 

@@ -20,7 +20,7 @@ import org.tallystick.model.Hash;
 
 /**
  * Puts every query of the population register that a staff request causes behind one check: it needs a case, and it is recorded
- * before the officer gets any response. A handler does nothing for this, so it cannot forget it. See {@code docs/look-ups.md}.
+ * before the officer gets any response. A handler does nothing for this, so it cannot forget it. See {@code docs/who-can-do-what.md}.
  */
 public final class LookupsPart {
     /** The number of certificates for which one officer can query the register on one day. */

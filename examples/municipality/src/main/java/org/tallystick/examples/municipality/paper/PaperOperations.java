@@ -19,7 +19,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
-/** Coupon and PIN card operations for officers, points of sale and parents. See {@code docs/paper.md} for permissions. */
+/** Coupon and PIN card operations for officers, points of sale and parents. See {@code docs/kindpakket.md}. */
 public final class PaperOperations {
     /** The first character of a coupon code. The coupon's key is derived from the code with an empty purpose. */
     public static final char COUPON_KIND = 'B';

@@ -16,7 +16,7 @@ import org.tallystick.examples.municipality.Trade;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.MaxItems;
 
-/** Shop operations for shops, officers and parents. See {@code docs/shops.md} for permissions. */
+/** Shop operations for shops, officers and parents. See {@code docs/kindpakket.md}. */
 public final class ShopOperations {
     /** The first character of a shop's code. The shop's key is derived from the code, with no purpose label. */
     public static final char CODE_KIND = 'S';

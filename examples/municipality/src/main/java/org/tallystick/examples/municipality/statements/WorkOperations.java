@@ -19,7 +19,7 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 import org.tallystick.officefiles.lists.ColumnMapping;
 
-/** Operations on work statements and credits, for both staff and outside suppliers. See {@code docs/statements.md}. */
+/** Operations on work statements and credits, for both staff and outside suppliers. See {@code docs/agreements.md}. */
 public final class WorkOperations {
     private WorkOperations() {}
 

@@ -14,7 +14,7 @@ import org.tallystick.examples.municipality.till.SalesOperations.ListSales;
 import org.tallystick.examples.municipality.till.SalesOperations.ReviewPayment;
 import org.tallystick.examples.municipality.till.SalesOperations.ShowSale;
 
-/** Installs point-of-sale payments and shop bookkeeping. See {@code docs/paying.md}. */
+/** Installs point-of-sale payments and shop bookkeeping. See {@code docs/kindpakket.md}. */
 public final class TillPart {
     private static final String PAYMENTS = "ledger_entitlement_payments";
 

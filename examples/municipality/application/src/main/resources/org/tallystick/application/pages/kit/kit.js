@@ -1,4 +1,4 @@
-// Exports everything that an application's screens need. See examples/municipality/docs/kit/application-pages.md.
+// Exports everything that an application's screens need. See examples/municipality/docs/kit/application-kit.md.
 
 export * from '../../parts.js';
 export { language } from '../../words.js';

@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
 import tools.jackson.databind.JsonNode;
 
 /**
- * One organisation's accounts in the {@link FakeFinanceServer}. Implements {@code docs/financial-system.md} without using any
+ * One organisation's accounts in the {@link FakeFinanceServer}. Implements {@code docs/integrations.md} without using any
  * node class. Reports each invoice as booked immediately, and keeps all data in memory. Thread-safe.
  */
 public final class FakeBookkeeper {

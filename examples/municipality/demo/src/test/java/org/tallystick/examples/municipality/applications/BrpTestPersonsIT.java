@@ -110,7 +110,7 @@ class BrpTestPersonsIT {
 
         assertThat(faults).isEmpty();
         assertThat(outcomes)
-                .as("the table in docs/population-register.md")
+                .as("the number of test persons with each outcome")
                 .isEqualTo(Map.of(
                         "ROUTINE", 764,
                         "AUTHORITY_UNKNOWN", 31,

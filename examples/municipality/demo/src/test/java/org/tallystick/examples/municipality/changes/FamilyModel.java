@@ -25,7 +25,7 @@ import org.tallystick.examples.municipality.changes.ModelPerson.Residence;
 import org.tallystick.model.Hash;
 
 /**
- * The rules of {@code docs/access.md}, written independently of the code that implements them. From the town, it takes only who is on
+ * The rules of {@code docs/kindpakket.md}, written independently of the code that implements them. From the town, it takes only who is on
  * file in which household, and whether an order has started access where the rules leave that open.
  */
 final class FamilyModel {

@@ -1,4 +1,4 @@
-// The notary's proof file format, specified in docs/reference/anchors.md and implemented in Java by `NotaryProof`.
+// The notary's proof file format, specified in docs/features/anchors.md and implemented in Java by `NotaryProof`.
 /** @import { BytePart } from '../../js/client/bytes.js' */
 import {
   ByteReader,

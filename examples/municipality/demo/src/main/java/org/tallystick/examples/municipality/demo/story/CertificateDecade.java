@@ -21,7 +21,7 @@ import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.model.Validator;
 import org.tallystick.node.Setting;
 
-/** Scenario: ten years of certificates, documents and anchors, month by month. See {@code docs/papers-story.md}. */
+/** Scenario: ten years of certificates, documents and anchors, month by month. */
 public final class CertificateDecade {
     private static final Duration MONTH = Duration.ofHours(8_766).dividedBy(12);
 

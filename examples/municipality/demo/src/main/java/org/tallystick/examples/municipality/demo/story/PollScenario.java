@@ -39,7 +39,7 @@ import org.tallystick.examples.municipality.polls.PollOutline;
 import org.tallystick.model.Bytes;
 import org.tallystick.proof.LightClient;
 
-/** Scenario: two polls, from drafting to the erasure of their voter lists. See {@code docs/poll-story.md}. */
+/** Scenario: two polls, from drafting to the erasure of their voter lists. */
 public final class PollScenario {
     private static final Duration OPEN = Duration.ofDays(7);
     private static final double MAX_RESULT_SECONDS = 60;

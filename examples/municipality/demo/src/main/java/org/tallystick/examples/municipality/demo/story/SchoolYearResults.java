@@ -9,7 +9,7 @@ import org.tallystick.examples.municipality.demo.story.FraudAttempt.FraudVerdict
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Results of the school year scenario. Money is in cents and times are in seconds. See {@code docs/story.md}.
+ * Results of the school year scenario. Money is in cents and times are in seconds.
  *
  * @param personalData how often it was found, by place
  */

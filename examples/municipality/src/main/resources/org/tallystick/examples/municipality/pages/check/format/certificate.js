@@ -1,4 +1,4 @@
-// A certificate in either format; see examples/municipality/docs/contracts/certificates.md.
+// A certificate in either format; see examples/municipality/docs/certificate-formats.md.
 import { check } from '../../../js/client/errors.js';
 import { PAPER_PREFIX, readPaperForm } from './paper-form.js';
 import { readWalletForm } from './wallet-form.js';

@@ -1,4 +1,4 @@
-// The compact certificate format for QR codes: "Paper" in examples/municipality/docs/contracts/certificates.md.
+// The compact certificate format for QR codes: "Paper format" in examples/municipality/docs/certificate-formats.md.
 import {
   ByteReader,
   SIGNATURE_SIZE,

@@ -1,4 +1,4 @@
-// Certificate verification, as specified in examples/municipality/docs/contracts/certificates.md. It uses no clock, network or
+// Certificate verification, as specified in examples/municipality/docs/certificate-formats.md. It uses no clock, network or
 // storage. A test checks that the Java library gives the same results.
 import { utf8 } from '../../../js/client/bytes.js';
 import { isRevoked, secondsOf } from './catalogue.js';

@@ -1,4 +1,4 @@
-// The wallet format of a certificate: "SD-JWT VC" in examples/municipality/docs/contracts/certificates.md.
+// The wallet format of a certificate: "SD-JWT VC" in examples/municipality/docs/certificate-formats.md.
 import { join } from '../../../js/client/bytes.js';
 import { check } from '../../../js/client/errors.js';
 import { LIST_SIZE, secondsOf } from './catalogue.js';
