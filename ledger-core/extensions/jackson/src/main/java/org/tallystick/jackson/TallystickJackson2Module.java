@@ -38,6 +38,10 @@ import org.tallystick.internal.schema.ValueJson;
  * <p>It covers the value types, such as hashes and keys, also as map keys, the records of the API, and the records and
  * sealed interfaces of smart contracts with all their fields. Other types keep their forms, as does a contract's record that has
  * a Jackson annotation or a mix-in. Invalid input throws {@link MismatchedInputException}.
+ *
+ * <p>A call's result is only written, as {@code id}, {@code status}, {@code detail} and {@code receipt}; the result of
+ * a batch is omitted. An attachment is written as its {@code deposit}. Its personal record is accepted too, and is
+ * deposited when the call is sent.
  */
 public final class TallystickJackson2Module extends com.fasterxml.jackson.databind.Module {
     private final JsonForms forms;

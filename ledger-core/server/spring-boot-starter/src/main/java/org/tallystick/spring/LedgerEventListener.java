@@ -16,6 +16,11 @@ import java.lang.annotation.Target;
  *
  * <p>If the method throws, the transaction is rolled back and the event is redelivered with a backoff of 1 to 30 s. The same
  * happens if an aspect swallows the exception, skips the method, or moves it to another thread or transaction.
+ *
+ * <p>The table {@code listener_positions} is created if it is missing, with the columns {@code chain_id varchar(64),
+ * listener varchar(100), block_height bigint, event_index integer, block_hash varchar(64), block_time_ms bigint,
+ * scanned_height bigint, scanned_hash varchar(64)}. The first two are the primary key. With JTA, the position is
+ * updated in the global transaction if the data source enlists in it.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

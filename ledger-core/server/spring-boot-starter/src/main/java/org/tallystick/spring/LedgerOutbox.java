@@ -7,6 +7,12 @@ import org.tallystick.support.Experimental;
 /**
  * A transactional outbox: a call reaches the ledger only if the application's database transaction commits, and then takes effect
  * once. The bean exists if the application has Spring Modulith's event publication registry, which stores the calls. Thread-safe.
+ *
+ * <p>The publications have the {@code listener_id} {@code tallystick-outbox}, and a large call takes several rows.
+ * Modulith's settings for resubmission do not apply. A call that meets a temporary condition of the ledger is retried
+ * with a delay that doubles up to 15 minutes. One that was stored for another account or chain id is left to an
+ * instance with that account. After a crash, or if instances share an account, {@link Reverted} can be published twice,
+ * or with the code {@code idempotency-key-reused}.
  */
 @Experimental
 public interface LedgerOutbox {

@@ -29,7 +29,13 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.SignedTransaction;
 
-/** Makes each call a Micrometer observation, from its start until its outcome is known. */
+/**
+ * Makes each call a Micrometer observation, from its start until its outcome is known.
+ *
+ * <p>The keys of low cardinality are {@code contract}, {@code call} and {@code outcome}. Those of high cardinality are
+ * {@code transaction}, and {@code name} for a log or store. Queries are not observed, and a trace does not continue in
+ * the gateway.
+ */
 record ObservedAccountClient(AccountClient delegate, LedgerClient ledger, CallObservations observations)
         implements AccountClient {
     private static final String NAME = "tallystick.call";

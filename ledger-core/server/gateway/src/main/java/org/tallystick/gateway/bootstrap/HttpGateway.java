@@ -95,6 +95,9 @@ public final class HttpGateway implements LedgerService {
      * routes that {@linkplain RouteProvider#makesLedgerVisible make it visible}. Only its members and readers can then detect
      * that it is there. Its health is not public, so they need its chain id in order to sign in; see {@link #link}.
      *
+     * <p>A token that is not accepted gets {@code UNKNOWN_READER} after a fixed delay. Until a revoked reader's token
+     * expires, a rejection can still reveal that the ledger exists.
+     *
      * @param name 1 to 63 lower-case letters, digits and inner hyphens. The start fails while another gateway on the port has it
      * @throws IllegalArgumentException for any other name
      */
