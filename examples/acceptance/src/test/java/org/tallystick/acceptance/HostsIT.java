@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.cli.TallystickCli;
 import org.tallystick.fixtures.Programs;
 
-/** Builds the projects that the documents show, in an empty directory, from the installed artifacts. */
+/** Builds the Spring guide's project and the samples of other hosts, in an empty directory, from the installed artifacts. */
 @Tag("on-demand")
 class HostsIT {
     private static final String FOR_TESTS = """
@@ -113,7 +113,9 @@ class HostsIT {
                 System.getenv("JAVA_" + java + "_HOME"),
                 () -> new File("/usr/lib/jvm")
                         .listFiles(home -> home.getName().contains("-" + java + "-"))[0].toString());
-        GuideFiles.copy("ledger-core/docs/run/spring.md", project);
+        GuideFiles.copy("ledger-core/docs/start/spring.md", project);
+        GuideFiles.copySamples(
+                "spring", project, "src/main/java/example/Ballots.java", "src/test/java/example/AppTest.java");
         Files.writeString(
                 project.resolve("pom.xml"),
                 Files.readString(project.resolve("pom.xml"))
@@ -126,9 +128,9 @@ class HostsIT {
         String tests = maven(
                 "package dependency:build-classpath -DincludeScope=runtime -Dmdep.outputFile=classpath -Dsurefire.runOrder=alphabetical -DargLine=-XX:TieredStopAtLevel=1");
         assertThat(tests).contains("Tests run: 2, Failures: 0");
-        tests.lines().filter(line -> line.endsWith("in example.PollTest")).forEach(System.out::println);
+        tests.lines().filter(line -> line.endsWith("in example.VoteTest")).forEach(System.out::println);
 
-        start(Files.readAllLines(Path.of("../../ledger-core/docs/run/spring.md")).stream()
+        start(Files.readAllLines(Path.of("../../ledger-core/docs/start/spring.md")).stream()
                 .filter(line -> line.startsWith("management."))
                 .map("--"::concat)
                 .toArray(String[]::new));
@@ -216,7 +218,12 @@ class HostsIT {
 
     @Test
     void plainJavaAndMicronautNeedNoStarter() throws Exception {
-        GuideFiles.copy("ledger-core/docs/run/hosts.md", project);
+        GuideFiles.copySamples(
+                "hosts",
+                project,
+                "pom.xml",
+                "src/main/java/example/Plain.java",
+                "src/main/java/example/LedgerFactory.java");
         for (String host : List.of("Plain", "LedgerFactory")) {
             assertThat(maven("-q compile exec:java -Dexec.mainClass=example." + host))
                     .contains("The node is finalizing transactions.");

@@ -18,9 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.cli.TallystickCli;
 import org.tallystick.fixtures.Programs;
 
-/** Builds and runs the jars of the packaging guide, in an empty directory, from the installed artifacts. */
+/** Builds and runs the jars of the packaging samples, in an empty directory, from the installed artifacts. */
 @Tag("on-demand")
-@EnabledOnOs(value = OS.LINUX, architectures = "amd64", disabledReason = "the guide's default platform")
+@EnabledOnOs(value = OS.LINUX, architectures = "amd64", disabledReason = "the samples' default platform")
 class PackagingIT {
     private static final long MAX_JAR_BYTES = 30_000_000;
     private static final String JAVA_HOME = System.getProperty("java.home");
@@ -29,8 +29,14 @@ class PackagingIT {
     private Path project;
 
     @BeforeEach
-    void copyTheGuide() throws IOException {
-        GuideFiles.copy("ledger-core/docs/run/packaging.md", project);
+    void copyTheSamples() throws IOException {
+        GuideFiles.copySamples(
+                "packaging",
+                project,
+                "src/main/java/example/App.java",
+                "pom.xml",
+                "settings.gradle.kts",
+                "build.gradle.kts");
     }
 
     private ProcessBuilder command(String words) {

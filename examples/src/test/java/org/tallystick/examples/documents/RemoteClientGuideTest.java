@@ -28,7 +28,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.proof.VerificationResult;
 
-/** Runs the code of {@code start/remote-client.md}. */
+/** Runs the code of {@code start/java-client.md}. */
 @Tag("slow")
 @Timeout(120)
 class RemoteClientGuideTest {

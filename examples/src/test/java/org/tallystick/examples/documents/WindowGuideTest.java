@@ -24,7 +24,7 @@ import org.tallystick.projection.SqlProjection;
 import org.tallystick.testkit.node.NoTransport;
 import org.tallystick.testkit.store.InMemoryStorage;
 
-/** The code of block-explorer.md and sql.md. */
+/** The code of embedding.md and sql.md. */
 @Tag("slow")
 class WindowGuideTest {
     @Test

@@ -167,7 +167,7 @@ class HostEnvironmentIT {
 
     private static List<String> documentedModules() throws IOException {
         Matcher modules = Pattern.compile("`(java\\.base,[^`]+)`")
-                .matcher(Files.readString(Path.of("../ledger-core/docs/reference/embedding.md")));
+                .matcher(Files.readString(Path.of("../ledger-core/docs/start/embedding.md")));
         assertThat(modules.find()).isTrue();
         return List.of(modules.group(1).split(",", -1));
     }

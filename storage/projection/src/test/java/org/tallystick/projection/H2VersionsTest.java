@@ -39,7 +39,7 @@ class H2VersionsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "docs/run/spring.md",
+                "docs/start/spring.md",
                 "server/cli/src/main/resources/org/tallystick/cli/project/spring/pom.xml.txt",
                 "server/cli/src/main/resources/org/tallystick/cli/project/spring/build.gradle.kts.txt"
             })

@@ -297,7 +297,7 @@ class PostgresProjectionIT extends ProjectionContract {
 
         assumeTrue(failure != null, "needs a PgBouncer before 1.24");
         assertThat(SqlErrors.describe(failure)).contains("prepareThreshold=0", "PgBouncer before 1.24");
-        assertThat(Files.readString(Path.of("../../ledger-core/docs/reference/sql-projection.md")))
+        assertThat(Files.readString(Path.of("../../ledger-core/docs/start/sql.md")))
                 .contains("before version 1.24 add `prepareThreshold=0`");
         pooled.setPrepareThreshold(0);
         prepareOnTwoConnections(pooled);

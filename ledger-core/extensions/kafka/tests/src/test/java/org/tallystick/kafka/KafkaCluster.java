@@ -41,7 +41,7 @@ import org.tallystick.node.internal.PortReservations;
  */
 final class KafkaCluster implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
-    private static final Path GUIDE = Path.of("../../../docs/run/kafka.md");
+    private static final Path GUIDE = Path.of("../../../docs/start/sql.md");
 
     private final PortReservations ports = new PortReservations();
     private final String broker = "127.0.0.1:" + ports.reserve();
@@ -191,7 +191,8 @@ final class KafkaCluster implements AutoCloseable {
     static Map<String, String> connectorSettings(Map<String, String> own) throws IOException, MalformedException {
         String guide = Files.readString(GUIDE);
         Map<String, String> settings = new HashMap<>();
-        JsonNode example = JsonText.parse(guide.substring(guide.indexOf('{'), guide.indexOf('}') + 1));
+        int start = guide.indexOf('{', guide.indexOf("## Publish events to Kafka"));
+        JsonNode example = JsonText.parse(guide.substring(start, guide.indexOf('}', start) + 1));
         for (Map.Entry<String, JsonNode> setting : example.members().entrySet()) {
             settings.put(setting.getKey(), setting.getValue().text());
         }
