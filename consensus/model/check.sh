@@ -1,5 +1,5 @@
 #!/bin/sh
-# Checks the formal model of bft. Needs spin and gcc. See ledger-core/docs/reference/formal-model.md.
+# Checks the formal model of bft. Needs spin and gcc. See ledger-core/docs/reference/consensus-bft.md.
 #   sh consensus/model/check.sh                the model, then all seeded faults
 #   sh consensus/model/check.sh model [VIEWS]  all interleavings of 2 views, then VIEWS views one by one (2 to 5, default 4)
 #   sh consensus/model/check.sh faults         each seeded fault must lead to a fork

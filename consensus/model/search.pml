@@ -1,7 +1,12 @@
 /*
  * Every execution of the rules in rules.pml by four validators, up to a number of views. Run it with check.sh.
  * With VIEW_BY_VIEW, all votes of a view come before those of the next; without it, they interleave freely.
- * ledger-core/docs/reference/formal-model.md explains the bounds and the reductions.
+ * ledger-core/docs/reference/consensus-bft.md gives the bounds. Sent votes form a set that only grows, on which a validator
+ * may act at any time or never. The Byzantine validator has signed every vote. There are three reductions:
+ * - A view has at most two proposals. With votes for three, each would have one honest vote, and so no certificate.
+ * - The honest validators are interchangeable, and so are the two proposals of a view.
+ * - With VIEW_BY_VIEW, a finished view is reduced to its certificates. This needs a vote to depend only on the validator's
+ *   own votes in that view, and on certificates of that view and earlier ones. A new rule must preserve that.
  */
 
 #ifndef VIEWS

@@ -1,6 +1,20 @@
 /*
  * Replays one epoch of a recorded run from standard input, and asserts that rules.pml allows every step. Run it with check.sh.
- * A line is a word and three numbers; ledger-core/docs/reference/formal-model.md lists them.
+ * A line is a word and three numbers; unused numbers are 0. Proposals are numbered in the order of their views. Proposal 0
+ * is block 0, on which the epoch starts.
+ *
+ *   validator           validator, power                  declares a validator
+ *   node                node, validator                   the node signs as that validator
+ *   view                view, leader, first proposal      declares a view
+ *   proposal            proposal, view, block             declares a block in a view
+ *   block               block, parent, 1 for a boundary   declares a block
+ *   notarize, finalize  node, proposal                    the node signs a vote
+ *   nullify             node, view                        the same
+ *   receive-KIND        node, proposal or view, signer    the node learns a notarize, finalize or nullify vote
+ *   final               node, proposal                    the engine declares the block final
+ *   commit              node, block                       the block is the node's head
+ *   restart             node                              the node starts
+ *   lose                node, view, kind of vote          a crash lost an unjournaled vote that no honest node received
  */
 
 #define MAX_NODES 32

@@ -13,7 +13,7 @@ import org.tallystick.fixtures.Programs;
 /** Runs spin on the formal model of {@code bft}, with the script that its reference page describes. */
 class FormalModelIT {
     private static final Path SCRIPT = Path.of("../../consensus/model/check.sh");
-    private static final Path PAGE = Path.of("../../ledger-core/docs/reference/formal-model.md");
+    private static final Path PAGE = Path.of("../../ledger-core/docs/reference/consensus-bft.md");
 
     @Test
     void agreementHoldsAndTheRequiredStatesAreReachable() throws Exception {
@@ -25,10 +25,12 @@ class FormalModelIT {
     @Test
     void everyDocumentedFaultLeadsToAFork() throws Exception {
         List<String> found = names("(?m)^fault (\\w+): fork after", Programs.run(check("faults")));
+        String page = Files.readString(PAGE);
+        String section = page.substring(page.indexOf("## Formal model"));
 
         assertThat(found)
                 .hasSizeGreaterThanOrEqualTo(10)
-                .containsExactlyInAnyOrderElementsOf(names("(?m)^\\| `([A-Z_]+)` \\|", Files.readString(PAGE)));
+                .containsExactlyInAnyOrderElementsOf(names("(?m)^\\| `([A-Z_]+)` \\|", section));
     }
 
     @Test

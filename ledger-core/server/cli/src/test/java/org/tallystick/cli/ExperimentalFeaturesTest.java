@@ -25,6 +25,7 @@ class ExperimentalFeaturesTest {
     private static final String ANNOTATION = "@Experimental ";
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
     private static final Pattern LINK = Pattern.compile("]\\(([^)#]+)\\)");
+    private static final Pattern SECTION_LINK = Pattern.compile("]\\(([^)#]+#[^)]+)\\)");
     private static final Pattern TYPE = Pattern.compile("(?:class|record|interface|enum) (\\w+)");
 
     private enum Column {
@@ -85,6 +86,18 @@ class ExperimentalFeaturesTest {
         for (String page : listed(Column.FEATURE, LINK)) {
             assertThat(Files.readAllLines(REFERENCE.resolve(page)).subList(0, 5))
                     .as(page)
+                    .anyMatch(line -> line.startsWith("> **Experimental.**"));
+        }
+    }
+
+    @Test
+    void theSectionsOfTheListedFeaturesStartWithAWarning() throws IOException {
+        for (String link : listed(Column.FEATURE, SECTION_LINK)) {
+            String[] target = link.split("#");
+            assertThat(Files.readAllLines(REFERENCE.resolve(target[0])).stream()
+                            .dropWhile(line -> !line.replace(' ', '-').equalsIgnoreCase("##-" + target[1]))
+                            .limit(5))
+                    .as(link)
                     .anyMatch(line -> line.startsWith("> **Experimental.**"));
         }
     }
