@@ -188,6 +188,12 @@ abstract class Snippets {
         return saved;
     }
 
+    void restore() throws Exception {
+        Genesis genesis = GenesisFile.load(Path.of("ledger/genesis.json"));
+        RocksDbStorage store = RocksDbStorage.at(Path.of("ledger/store"));
+        LedgerStores.restore(Path.of("ledger.backup"), store, genesis, new BftEngine());
+    }
+
     BlockRef recover(
             Ledger ledger,
             BlockRef head,

@@ -36,7 +36,7 @@ class GuidesIT extends Terminal {
 
     /** What Assen's status shows once the commands of a section have taken effect. */
     private static final Map<String, String> EFFECTS = Map.of(
-            "cli.md: Propose and vote", "counter 2 since",
+            "further-commands.md.txt: Release a contract", "counter 2 since",
             "change-validators.md: Add a validator", "emmen online",
             "change-validators.md: Remove or replace a validator", "epoch 2",
             "governance.md: Propose and vote", "epoch 3",
@@ -44,9 +44,18 @@ class GuidesIT extends Terminal {
 
     /** {@code RunATownIT} runs an application, and {@code NetworkSetupTest} another engine. Each needs a network of its own. */
     private static final Set<String> OTHER_NETWORKS = Set.of(
-            "cli.md: Run an application",
-            "cli.md: Use another consensus engine",
-            "cli.md: Run a standalone node with the CLI");
+            "configure.md: Run an application",
+            "configure.md: Use another consensus engine",
+            "configure.md: Configure and run a node");
+
+    /** Single commands that do not belong to this network's story. {@link DocumentedCommandsTest} checks their syntax. */
+    private static final Set<String> SEPARATE_EXAMPLES = Set.of(
+            "configure.md: Free disk space",
+            "members.md: Grant and revoke roles",
+            "members.md: Set a quota",
+            "members.md: Set per-account quotas",
+            "change-validators.md: Recover a ledger",
+            "governance.md: Pause a contract");
 
     private final Map<String, String> values = new HashMap<>(Map.of("SHOP", "1".repeat(64), "OTHER", "2".repeat(64)));
     private final Set<String> running = new LinkedHashSet<>();
@@ -66,7 +75,8 @@ class GuidesIT extends Terminal {
         follow("members.md");
         stop("gouda");
         running.remove("gouda");
-        follow("cli.md"); // releases code, which the new validator needs
+        follow("configure.md");
+        follow(Path.of("src/test/resources/further-commands.md.txt")); // releases code, which the new validator needs
         follow("change-validators.md");
         String adding = "change-validators.md: Add a validator";
         assertThat(commandsOf("emmen", adding)).containsExactly("init", "run");
@@ -80,7 +90,7 @@ class GuidesIT extends Terminal {
 
     @Test
     void theDevelopmentNodeOfTheCliGuideStarts() throws Exception {
-        DocumentedCommand command = DocumentedCommand.allIn(Path.of("../../docs/run/cli.md"), Set.of()).stream()
+        DocumentedCommand command = DocumentedCommand.allIn(Path.of("../../docs/run/configure.md"), Set.of()).stream()
                 .filter(found -> found.isInBlock() && found.args().contains("/tmp/trial"))
                 .findFirst()
                 .orElseThrow();
@@ -124,10 +134,14 @@ class GuidesIT extends Terminal {
     }
 
     private void follow(String guide) throws Exception {
+        follow(Path.of("../../docs/run", guide));
+    }
+
+    private void follow(Path guide) throws Exception {
         String previous = "";
-        for (DocumentedCommand command : DocumentedCommand.allIn(Path.of("../../docs/run", guide), Set.of())) {
-            String section = guide + ": " + command.heading();
-            if (command.isInBlock() && !OTHER_NETWORKS.contains(section)) {
+        for (DocumentedCommand command : DocumentedCommand.allIn(guide, Set.of())) {
+            String section = guide.getFileName() + ": " + command.heading();
+            if (command.isInBlock() && !OTHER_NETWORKS.contains(section) && !SEPARATE_EXAMPLES.contains(section)) {
                 if (!section.equals(previous)) {
                     awaitEffectOf(previous);
                 }
