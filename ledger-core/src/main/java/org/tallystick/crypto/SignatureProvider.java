@@ -35,7 +35,8 @@ public enum SignatureProvider {
 
     /**
      * Creates a thread-safe signer whose signatures are identical to the key's own. Except for {@link #PORTABLE}, the native
-     * provider is loaded eagerly, and holds the secret in its own memory for the key's lifetime.
+     * provider is loaded eagerly, and holds the secret in its own memory for the key's lifetime. A remote client
+     * does not load the provider by itself, since its threads would outlive the client; pass it this signer instead.
      *
      * @throws LedgerException when it is {@link #NATIVE} and that is unavailable or does not work
      */

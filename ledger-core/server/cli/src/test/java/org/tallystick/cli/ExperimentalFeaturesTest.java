@@ -96,9 +96,10 @@ class ExperimentalFeaturesTest {
             String[] target = link.split("#");
             assertThat(Files.readAllLines(REFERENCE.resolve(target[0])).stream()
                             .dropWhile(line -> !line.replace(' ', '-').equalsIgnoreCase("##-" + target[1]))
-                            .limit(5))
-                    .as(link)
-                    .anyMatch(line -> line.startsWith("> **Experimental.**"));
+                            .skip(2)
+                            .takeWhile(line -> !line.isBlank()))
+                    .as("the first paragraph of %s", link)
+                    .anyMatch(line -> line.contains("compatibility.md#experimental-features"));
         }
     }
 
