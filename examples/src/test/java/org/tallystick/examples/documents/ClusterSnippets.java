@@ -7,7 +7,7 @@ import org.tallystick.contract.governance.Change;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.cluster.LocalCluster;
 
-/** The code of test-with-several-nodes.md that no test runs; it is here to be compiled. */
+/** Uses of {@code LocalCluster} that no test runs; it is here to be compiled. */
 final class ClusterSnippets {
     private ClusterSnippets() {}
 

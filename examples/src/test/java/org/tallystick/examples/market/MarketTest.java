@@ -24,7 +24,7 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.ContractTestHarness;
 
-/** The examples of contracts-that-call-contracts.md, in the test harness. */
+/** The examples of contracts that call contracts, in the test harness. */
 @Tag("slow")
 class MarketTest {
     private final ContractTestHarness harness =

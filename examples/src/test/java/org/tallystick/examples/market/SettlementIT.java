@@ -43,7 +43,7 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.node.cluster.LocalCluster;
 
-/** The examples of contracts-that-call-contracts.md, on four validators, through the remote client. */
+/** The examples of contracts that call contracts, on four validators, through the remote client. */
 @Timeout(900)
 class SettlementIT {
     private static final ContractId ITEMS = new ContractId("items");

@@ -10,7 +10,7 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.node.cluster.LocalCluster;
 
-/** The first example of test-with-several-nodes.md. */
+/** The example of a cluster in testing.md. */
 @Timeout(600)
 class GuestbookClusterIT {
     @Test

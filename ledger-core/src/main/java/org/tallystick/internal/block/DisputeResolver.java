@@ -38,6 +38,10 @@ import org.tallystick.spi.consensus.EngineEvent;
  * Finds the transactions on which validators disagree. A validator that cannot reproduce a block reports its result for each
  * transaction, and the others respond with theirs. Timeouts and missing votes never count, so a network fault accuses no
  * transaction. Thread-safe.
+ *
+ * <p>A report accuses the first transaction whose output differs from the local one, and later ones whose input is
+ * equal and whose output differs. The input is what a transaction read from earlier ones of its block. Reports are
+ * unsigned, so they count only from a directly connected validator.
  */
 public final class DisputeResolver {
     /** The number of retained executions; the oldest is evicted. */

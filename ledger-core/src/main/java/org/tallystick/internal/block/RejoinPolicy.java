@@ -5,7 +5,12 @@ import java.util.Optional;
 import org.tallystick.api.DivergenceEvidence;
 import org.tallystick.model.ValidatorSet;
 
-/** Lets a node adopt a quorum's result of application code instead of failing. Called on the ledger thread. */
+/**
+ * Lets a node adopt a quorum's result of application code instead of failing. Called on the ledger thread.
+ *
+ * <p>It applies only to a validator whose execution of the block reached an application contract, under an engine that
+ * certifies honest execution. Missing consent, a missing version, an exhausted heap and a fork never cause a rejoin.
+ */
 public interface RejoinPolicy {
     /** Returns whether this node may skip a block that these validators have certified. */
     boolean allowsRejoin(ValidatorSet validators);

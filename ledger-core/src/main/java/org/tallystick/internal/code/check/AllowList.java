@@ -34,7 +34,8 @@ import java.util.stream.Collectors;
  * </ul>
  *
  * <p>A member belongs on the list only if its result and the calls that it makes to contract code are the same on every JDK, and
- * its charge bounds its work and its memory.
+ * its charge bounds its work and its memory. Add its worst input to the cases of {@code bench.sh prices}. Nodes with
+ * the older list reject code that uses a new member, so a new member or a changed charge needs a new protocol version.
  */
 final class AllowList {
     static final String OBJECT = "java/lang/Object";

@@ -239,7 +239,7 @@ class AllowListTest {
         }
 
         assertThat(Sha256.hash(Bytes.utf8(lines.toString())).toHex().substring(0, 12))
-                .as("the digest of the allow list; see 'Add a member to the list' in contract-code.md")
+                .as("the digest of the allow list; the Javadoc of AllowList says how to change it")
                 .isEqualTo(digest);
     }
 
