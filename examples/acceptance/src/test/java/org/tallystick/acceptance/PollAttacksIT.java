@@ -58,7 +58,7 @@ import org.tallystick.contract.group.Group;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** The table of attacks in {@code docs/reference/ballots.md}, on four nodes. Those on the page are in {@code TownVoteIT}. */
+/** Attacks on polls, on four nodes. Those on the page are in {@code TownVoteIT}. */
 class PollAttacksIT extends PollAttacks {
     // Word offsets in a ballot.
     private static final int FIRST_ALPHA = 1;

@@ -38,7 +38,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.proof.Disclosure;
 
-/** The duties of erasure.md, one test each. */
+/** The GDPR duties of {@code features/attachments.md}, one test each. */
 class PersonalDataIT extends CustodianClusterFixture {
     @Test
     void aBillIsHeldEncryptedReadForAPurposeAndShownInPart() throws Exception {

@@ -18,7 +18,7 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SignedTransaction;
 
-/** The code of {@code run/fees.md}. */
+/** The code of {@code features/fees-and-staking.md}. */
 final class FeeSnippets {
     private FeeSnippets() {}
 

@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Types the commands of {@code run/tenants.md}, in their order. Each host is a process. */
+/** Types the commands of {@code features/tenants.md}, in their order. Each host is a process. */
 class TenantsGuideIT extends Terminal {
     private static final Pattern COMMAND = Pattern.compile("(?m)^(\\w+)\\$ +(\\S+) (.*?)(?: +#.*)?$");
 
@@ -34,7 +34,7 @@ class TenantsGuideIT extends Terminal {
         }
         Jars.build(directory.resolve("app.jar"), Jars.counter(1));
 
-        Matcher command = COMMAND.matcher(Files.readString(Path.of("../../docs/run/tenants.md")));
+        Matcher command = COMMAND.matcher(Files.readString(Path.of("../../docs/features/tenants.md")));
         while (command.find()) {
             String words = command.group(3);
             for (Map.Entry<String, String> placeholder : placeholders.entrySet()) {
