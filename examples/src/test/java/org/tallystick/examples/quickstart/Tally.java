@@ -4,7 +4,7 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
 
-/** The README's contract. */
+/** Counts items. */
 public final class Tally extends RecordContract {
     public record Count(String item) implements Call<Long> {}
 
