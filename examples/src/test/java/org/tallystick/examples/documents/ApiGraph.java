@@ -2,7 +2,6 @@ package org.tallystick.examples.documents;
 
 import com.sun.source.tree.ModuleTree;
 import com.sun.source.tree.RequiresTree;
-import com.sun.source.tree.UsesTree;
 import com.sun.source.util.JavacTask;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -99,37 +98,6 @@ final class ApiGraph {
     /** Whether a type is public, and neither it nor anything around it is experimental. */
     boolean isStable(TypeElement type) {
         return types.containsKey(type) && !ApiListing.isExperimental(types.get(type)) && !isExperimental(type);
-    }
-
-    /** Whether a type is in a package named {@code spi}, or its module loads it as a service. */
-    boolean isSpi(TypeElement type) {
-        String name = type.getQualifiedName().toString();
-        return name.contains(".spi.")
-                || directives(types.get(type), UsesTree.class)
-                        .anyMatch(uses -> uses.getServiceName().toString().equals(name));
-    }
-
-    /** Returns the stable ones of some types, and every stable type that their stable declarations lead to. */
-    Set<TypeElement> reachableFrom(Collection<TypeElement> roots) {
-        return closure(
-                roots.stream().filter(this::isStable).toList(),
-                type -> Stream.of(
-                                stableDeclarations(type).flatMap(ApiGraph::mentionedBy),
-                                stableDeclarations(type).flatMap(this::documentedExceptions),
-                                type.getPermittedSubclasses().stream().flatMap(ApiGraph::namedBy),
-                                ElementFilter.typesIn(List.of(type.getEnclosingElement())).stream())
-                        .flatMap(Function.identity())
-                        .filter(this::isStable));
-    }
-
-    /** An unchecked exception is part of a method's contract through the Javadoc, not the signature. */
-    Stream<TypeElement> documentedExceptions(Element declaration) {
-        Set<String> words = new HashSet<>(
-                List.of(String.valueOf(elements.getDocComment(declaration)).split("\\W+")));
-        words.removeIf(word -> !word.endsWith("Exception"));
-        return words.stream()
-                .flatMap(word ->
-                        types().stream().filter(type -> type.getSimpleName().contentEquals(word)));
     }
 
     /** Returns a type, and its visible fields, constructors and methods that are not experimental. */

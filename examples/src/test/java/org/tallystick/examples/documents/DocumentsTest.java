@@ -2,6 +2,7 @@ package org.tallystick.examples.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -10,16 +11,19 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.examples.modules.MavenModule;
 import org.tallystick.examples.quickstart.BuilderExample;
 import org.tallystick.examples.quickstart.Quickstart;
 import org.tallystick.fixtures.Programs;
@@ -28,49 +32,13 @@ import org.tallystick.fixtures.Programs;
 class DocumentsTest {
     private static final Path ROOT = Path.of("..");
     private static final Path DOCUMENTS = ROOT.resolve("ledger-core").resolve("docs");
-    private static final List<String> DOCUMENTS_FOR_USERS = List.of(
-            "../../README.md",
-            "start/quickstart.md",
-            "start/calls-and-events.md",
-            "reference/java-client.md",
-            "reference/sql-projection.md",
-            "start/grow.md",
-            "start/builder.md",
-            "start/block-explorer.md",
-            "start/attachments.md",
-            "start/several-calls.md",
-            "start/contracts-that-call-contracts.md",
-            "start/history.md",
-            "start/sql.md",
-            "start/remote-client.md",
-            "start/log-and-key-value-store.md",
-            "start/writing-a-contract.md",
-            "start/test-with-several-nodes.md",
-            "start/between-ledgers.md",
-            "../../examples/municipality/docs/contracts/issue-certificates.md",
-            "start/polls.md",
-            "extend/background-tasks.md",
-            "extend/writing-an-engine.md",
-            "run/accounts.md",
-            "run/roles.md",
-            "run/governance.md",
-            "run/change-a-contract.md",
-            "run/members.md",
-            "run/quotas.md",
-            "run/fees.md",
-            "run/emergency-stop.md",
-            "run/keeper.md",
-            "run/create-a-network.md",
-            "run/configure.md",
-            "run/monitor.md",
-            "run/spring.md",
-            "run/backup-and-upgrade.md",
-            "run/change-validators.md",
-            "start/proofs.md");
+
+    /** {@code ApplicationGuideIT} builds the program of this page. */
+    private static final String BUILT_ELSEWHERE = "application-kit.md";
 
     private static final Pattern CODE =
             Pattern.compile("```java\n(?!package example;)(.*?)```", Pattern.DOTALL); // HostsIT builds the others
-    private static final Pattern NAMED_TEST = Pattern.compile("`(\\w+(?:Test|IT|Contract))(?:#(\\w+))?`");
+    private static final Pattern TEST_NAME = Pattern.compile("\\w+(Test|IT)\\b");
     private static final Pattern QUALIFIED_NAME = Pattern.compile("org\\.tallystick(\\.\\w+)+");
     private static final Pattern TEXT_FILE = Pattern.compile(".*\\.(md|properties|ya?ml|sh)");
 
@@ -93,8 +61,11 @@ class DocumentsTest {
             }
         }
         int found = 0;
-        for (String document : DOCUMENTS_FOR_USERS) {
-            Matcher code = CODE.matcher(Files.readString(DOCUMENTS.resolve(document)));
+        for (Path document : LinksTest.documents()) {
+            if (document.endsWith(BUILT_ELSEWHERE)) {
+                continue;
+            }
+            Matcher code = CODE.matcher(Files.readString(document));
             while (code.find()) {
                 found++;
                 assertThat(sources.indexOf(withoutSpace(code.group(1))))
@@ -103,6 +74,25 @@ class DocumentsTest {
             }
         }
         assertThat(found).isGreaterThan(12);
+    }
+
+    /** Otherwise renaming a test would mean editing the manual. */
+    @Test
+    void onlyTheContributorsGuideNamesTestsOfTheProject() throws IOException {
+        StringBuilder manual = new StringBuilder();
+        Set<String> tests = new HashSet<>();
+        for (Path file : filesOutsideBuildDirectories()) {
+            String name = file.getFileName().toString();
+            if (name.endsWith(".md") && !name.equals("CONTRIBUTING.md")) {
+                manual.append(Files.readString(file));
+            } else if (file.toString().replace('\\', '/').contains("/src/test/")) {
+                tests.add(name.replace(".java", ""));
+            }
+        }
+
+        assertThat(TEST_NAME.matcher(manual).results().map(MatchResult::group).filter(tests::contains))
+                .as("tests that the reader does not write")
+                .allMatch(name -> manual.indexOf("class " + name) >= 0);
     }
 
     @Test
@@ -177,94 +167,30 @@ class DocumentsTest {
     }
 
     @Test
-    void theReadmeIsShortAndStartsWithTheTwoCommands() throws IOException {
-        List<String> lines = Files.readAllLines(ROOT.resolve("README.md"));
-        assertThat(lines).hasSizeLessThanOrEqualTo(130);
-        assertThat(String.join("\n", lines.subList(0, 20)))
-                .contains("sh examples/devnet.sh", "mvn -B verify")
-                .contains("embeddable blockchain library", "Netty gossip", "RocksDB", "pluggable consensus", "JMH");
-        assertThat(lines).as("a screenshot").anyMatch(line -> line.startsWith("!["));
-    }
-
-    @Test
+    @Timeout(300)
     @Tag("slow")
-    void theTestsThatGuardPromisesExist() throws Exception {
-        List<Path> sources = new ArrayList<>();
-        for (MavenModule module : MavenModule.all()) {
-            // Only the sources are read: other modules may be writing to their build directories meanwhile.
-            if (Files.exists(module.resolve("src"))) {
-                sources.addAll(files(module.resolve("src"), ".java"));
-            }
+    void theReadmeProgramsRunAsShownInOneDirectoryAndResumeTheirLedgers() throws Exception {
+        List<String> javac = new ArrayList<>(List.of("-proc:none", "-d", directory.toString()));
+        for (MatchResult sample : CODE.matcher(Files.readString(ROOT.resolve("README.md"))).results().toList()) {
+            String type = sample.group(1).replaceFirst("(?s).*?\\bclass (\\w+).*", "$1");
+            javac.add(Files.writeString(directory.resolve(type + ".java"), sample.group(1)).toString());
         }
-        for (String document : List.of(
-                "reference/threat-model.md",
-                "reference/threat-catalogue.md",
-                "../../examples/municipality/threats.md",
-                "reference/invariants.md",
-                "reference/attachments.md",
-                "reference/ballots.md",
-                "reference/bridge.md")) {
-            Matcher named = NAMED_TEST.matcher(Files.readString(DOCUMENTS.resolve(document)));
-            while (named.find()) {
-                StringBuilder code = new StringBuilder();
-                for (Path source : sources) {
-                    if (source.endsWith(named.group(1) + ".java")) {
-                        code.append(Files.readString(source));
-                    }
-                }
-                String expected = named.group(2) == null ? named.group(1) : "void " + named.group(2);
-                assertThat(code.indexOf(expected))
-                        .as("%s in %s", named.group(), document)
-                        .isNotNegative();
-            }
-        }
-    }
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, javac.toArray(String[]::new))).isZero();
 
-    @Test
-    @Timeout(180)
-    @Tag("slow")
-    void theReadmeExampleRunsAndResumesItsLedgerOnTheSecondRun() throws Exception {
-        String source = readmeExample();
-        Path file = Files.writeString(directory.resolve("Quickstart.java"), source);
-
-        assertThat(run(file.toString())).contains("Entry 0: 3 lamps", "Verified: 3 lamps");
+        assertThat(run("Quickstart.java")).contains("Entry 0: 3 lamps", "Verified: 3 lamps");
+        assertThat(run("CountLamps")).contains("1 counted so far");
         assertThat(run(Quickstart.class.getName())).contains("Entry 1: 3 lamps", "Verified: 3 lamps");
+        assertThat(run("CountLamps")).contains("2 counted so far");
     }
 
     @Test
-    void theReadmeExampleHasAtMostFifteenLinesAndFourImports() throws IOException {
-        List<String> lines = readmeExample().lines().toList();
-
-        assertThat(lines).hasSizeLessThanOrEqualTo(15).allMatch(line -> line.length() <= 120);
-        assertThat(lines)
-                .filteredOn(line -> line.startsWith("import "))
-                .hasSizeLessThanOrEqualTo(4)
-                .noneMatch(line -> line.contains("*"));
-    }
-
-    @Test
-    void theReadmeContractHasAtMostTenLines() throws IOException {
-        assertThat(CODE.matcher(Files.readString(ROOT.resolve("README.md"))).results())
-                .map(code -> code.group(1))
-                .filteredOn(code -> code.contains("extends RecordContract"))
-                .singleElement()
-                .satisfies(contract -> assertThat(contract.lines()).hasSizeLessThanOrEqualTo(10));
-    }
-
-    @Test
-    void theReadmeTableHasOnlyRowsOfThePerformancePage() throws IOException {
+    void theReadmeHasOnlyFiguresOfThePerformancePage() throws IOException {
         List<String> published = Files.readAllLines(DOCUMENTS.resolve("reference/performance.md"));
 
         assertThat(Files.readAllLines(ROOT.resolve("README.md")))
-                .filteredOn(line -> line.startsWith("|"))
+                .filteredOn(line -> line.matches("\\|.*\\d \\|"))
                 .hasSizeGreaterThan(2)
                 .allSatisfy(row -> assertThat(published).as(row).anyMatch(line -> line.startsWith(row)));
-    }
-
-    private static String readmeExample() throws IOException {
-        Matcher code = CODE.matcher(Files.readString(ROOT.resolve("README.md")));
-        assertThat(code.find()).isTrue();
-        return code.group(1);
     }
 
     @Test
@@ -282,7 +208,7 @@ class DocumentsTest {
                                 "-Xmx256m",
                                 "-XX:TieredStopAtLevel=1",
                                 "-cp",
-                                System.getProperty("java.class.path"),
+                                System.getProperty("java.class.path") + File.pathSeparator + directory,
                                 program)
                         .directory(directory.toFile()))
                 .output();

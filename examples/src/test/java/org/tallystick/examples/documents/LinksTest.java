@@ -20,15 +20,8 @@ import org.junit.jupiter.api.Test;
 
 /** The links of all Markdown files, as GitHub and the documentation site resolve them. */
 class LinksTest {
-    private static final Path DOCUMENTS = ROOT.resolve("ledger-core/docs");
-    private static final Path HOME_PAGE = DOCUMENTS.resolve("README.md");
-    private static final List<Path> ENTRY_PAGES = List.of(
-            HOME_PAGE,
-            DOCUMENTS.resolve("start/README.md"),
-            DOCUMENTS.resolve("run/README.md"),
-            DOCUMENTS.resolve("extend/README.md"),
-            DOCUMENTS.resolve("reference/README.md"),
-            ROOT.resolve("examples/municipality/README.md"));
+    private static final Path HOME_PAGE = ROOT.resolve("ledger-core/docs/README.md");
+    private static final List<Path> ENTRY_PAGES = List.of(HOME_PAGE, ROOT.resolve("examples/municipality/README.md"));
 
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *``` *$");
     private static final Pattern RELATIVE_LINK = Pattern.compile("]\\(([^)#:]*)(?:#([^)]*))?\\)");
@@ -112,7 +105,7 @@ class LinksTest {
                 .toList();
     }
 
-    private static List<Path> documents() throws IOException {
+    static List<Path> documents() throws IOException {
         return DocumentsTest.filesOutsideBuildDirectories().stream()
                 .filter(file -> file.toString().endsWith(".md"))
                 .toList();

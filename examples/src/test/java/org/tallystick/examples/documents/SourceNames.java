@@ -60,7 +60,7 @@ final class SourceNames {
             code = STRING_OR_COMMENT.matcher(text).replaceAll("$1");
         }
         List<String> identifiers = find(WORD, path + " " + code);
-        if (path.endsWith(".java") || path.endsWith("js")) {
+        if (path.endsWith(".java") || path.endsWith(".java.txt") || path.endsWith("js")) {
             SourceFile file = new SourceFile(TEST_CODE.matcher(path).find());
             file.words.addAll(find(UNQUALIFIED, code));
             SUPERTYPES.matcher(code).results().forEach(list -> file.supertypes.addAll(find(WORD, list.group(1))));
