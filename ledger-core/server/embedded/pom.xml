@@ -50,7 +50,7 @@
           <artifactId>jna</artifactId>
         </exclusion>
         <exclusion>
-          <!-- It has 3 MB for one platform, and a signature that breaks a shaded jar. See docs/run/packaging.md. -->
+          <!-- It has 3 MB for one platform, and a signature that breaks a shaded jar. See docs/start/embedding.md. -->
           <groupId>software.amazon.cryptools</groupId>
           <artifactId>AmazonCorrettoCryptoProvider</artifactId>
         </exclusion>

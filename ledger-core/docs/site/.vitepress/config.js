@@ -9,11 +9,10 @@ import { BASE, DOCS, PUBLIC_DIRECTORY, ROOT, SOURCE_URL, VERSION, pageOf } from 
 import { linkTo, sidebarOf } from './sidebar.js';
 
 const HOME_PAGE = `${DOCS}/README.md`;
-const ENTRY_PAGES = [
-  ['Developers', `${DOCS}/start/README.md`],
-  ['Integrators', `${DOCS}/run/README.md`],
-  ['Researchers', `${DOCS}/extend/README.md`],
-  ['Reference', `${DOCS}/reference/README.md`],
+const TUTORIALS = [
+  ['Developers', `${DOCS}/start/quickstart.md`],
+  ['Integrators', `${DOCS}/run/tutorial.md`],
+  ['Researchers', `${DOCS}/extend/tutorial.md`],
 ];
 const EXAMPLES = ['Examples', 'examples/municipality/README.md'];
 
@@ -21,7 +20,7 @@ const EXAMPLES = ['Examples', 'examples/municipality/README.md'];
 const JAVADOC_BUG = `${BASE}javadoc/constant-values.html: #org.tallystick`;
 
 /** Ranks the guides above the reference and the examples. Runs in the browser, so it can use nothing else of this file. */
-const boostDocument = (address) => (/\/(start|run|extend)\/[^/]*$/.test(address) ? 1.5 : 1);
+const boostDocument = (address) => (/\/(start|run|features|extend)\/[^/]*$/.test(address) ? 1.5 : 1);
 
 export default defineConfig({
   title: 'Tallystick',
@@ -54,7 +53,7 @@ export default defineConfig({
     search: { provider: 'local', options: { detailedView: true, miniSearch: { searchOptions: { boostDocument } } } },
     outline: [2, 3],
     nav: [
-      ...ENTRY_PAGES.map(([text, page]) => ({ text, link: linkTo(page), activeMatch: `^${linkTo(page)}` })),
+      ...TUTORIALS.map(([text, page]) => ({ text, link: linkTo(page) })),
       { text: 'Javadoc', link: '/javadoc/index.html', target: '_self' },
       {
         text: VERSION,
@@ -66,7 +65,7 @@ export default defineConfig({
       },
     ],
     sidebar: {
-      ...Object.fromEntries([...ENTRY_PAGES, EXAMPLES].map(([title, page]) => [linkTo(page), sidebarOf(title, page)])),
+      [linkTo(EXAMPLES[1])]: sidebarOf(...EXAMPLES),
       '/': sidebarOf('Home', HOME_PAGE),
     },
   },

@@ -104,7 +104,7 @@ public record Rejection(Reason reason, String message) {
         /**
          * The contract cannot decode the call, or the transaction is quarantined.
          *
-         * <p>Remedy: Follow the message, which comes from the contract, or see {@code ledger-core/docs/run/quarantine.md}.
+         * <p>Remedy: Follow the message, which comes from the contract, or see {@code ledger-core/docs/run/operating.md#a-transaction-is-quarantined}.
          */
         BAD_CALL,
         /**
@@ -134,7 +134,7 @@ public record Rejection(Reason reason, String message) {
         /**
          * The sender or its organisation has exhausted its quota, which refills over a day.
          *
-         * <p>Remedy: Wait for the refill, or request a larger quota; see {@code ledger-core/docs/run/quotas.md#set-a-quota}.
+         * <p>Remedy: Wait for the refill, or request a larger quota; see {@code ledger-core/docs/run/members.md#set-a-quota}.
          */
         QUOTA_EXCEEDED,
         /**

@@ -6,8 +6,7 @@ import org.tallystick.model.ContractId;
 
 /**
  * A smart contract: deterministic Java code that every node executes for the same calls in the same order. It may use only its
- * call and its {@link CallContext}: no clock, randomness, files, network, mutable fields, hash map iteration, or floating
- * point.
+ * call and its {@link CallContext}: no clock, randomness, files, network, mutable fields, or floating point.
  *
  * <p>A {@link ContractRevert} reverts the call, and any other exception fails it; both are regular outcomes. An Error produces
  * no outcome, since it may not occur on other nodes: the transaction is excluded from blocks. A node fails only if it

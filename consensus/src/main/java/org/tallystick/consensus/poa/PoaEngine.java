@@ -22,7 +22,7 @@ import org.tallystick.support.Experimental;
  * the authorities have sealed it or built on it.
  *
  * <p>It tolerates crash faults while more than half of the authorities run, but <em>not</em> Byzantine faults, and it requires
- * message delivery within the backup delay. See {@code ledger-core/docs/reference/consensus-poa.md}.
+ * message delivery within the backup delay. See {@code ledger-core/docs/reference/consensus-poa-pow.md}.
  *
  * <p>Stateless; several nodes may share an instance.
  */

@@ -20,7 +20,7 @@ import org.tallystick.support.Experimental;
  * The proof-of-work engine, {@code pow}: double SHA-256 with aserti3-2d difficulty adjustment. The chain with the most work
  * wins, and a block is final at depth k. For demonstration and research: its guarantees are probabilistic, and depend on the
  * honest share of the hash power and on network delay relative to the block interval. See
- * {@code ledger-core/docs/reference/consensus-pow.md}.
+ * {@code ledger-core/docs/reference/consensus-poa-pow.md}.
  *
  * <p>Stateless; several nodes may share an instance.
  */

@@ -1,4 +1,4 @@
-/** The engine {@code pow}: the chain with the most work; see {@code ledger-core/docs/reference/consensus-pow.md}. */
+/** The engine {@code pow}: the chain with the most work; see {@code ledger-core/docs/reference/consensus-poa-pow.md}. */
 @Experimental
 @NullMarked
 package org.tallystick.consensus.pow;

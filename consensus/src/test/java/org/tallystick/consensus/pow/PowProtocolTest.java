@@ -131,7 +131,7 @@ class PowProtocolTest {
     }
 
     /**
-     * Eclipse attack on a joining node, which operators must prevent (see consensus-pow.md): its only peer presents a chain of
+     * Eclipse attack on a joining node, which operators must prevent (see consensus-poa-pow.md): its only peer presents a chain of
      * ever lower difficulty.
      */
     @Test

@@ -1,4 +1,4 @@
-/** The remote client. Start with {@link org.tallystick.client.RemoteLedger}; the guide is {@code start/remote-client.md}. */
+/** The remote client. Start with {@link org.tallystick.client.RemoteLedger}; the guide is {@code start/java-client.md}. */
 @NullMarked
 package org.tallystick.client;
 

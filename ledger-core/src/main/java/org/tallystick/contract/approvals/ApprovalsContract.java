@@ -41,7 +41,7 @@ import org.tallystick.support.Experimental;
 
 /**
  * Built-in contract for four-eyes approval. An {@link Office} has a keyless account, which executes calls only after one person
- * has prepared them and another has approved them. See {@code ledger-core/docs/run/four-eyes-approval.md}.
+ * has prepared them and another has approved them. See {@code ledger-core/docs/features/approvals.md}.
  *
  * <p>Persons create signed statements, which any account with write access can relay unless the office is
  * {@link #RESTRICTED}. Instances are stateless and thread-safe.

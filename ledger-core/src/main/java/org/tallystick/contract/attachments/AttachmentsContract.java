@@ -93,7 +93,7 @@ import org.tallystick.support.Experimental;
  * Built-in smart contract that registers off-chain attachments. It stores commitments and rules, never content.
  *
  * <p>This class handles retention classes, registration and read access. {@code ErasureOrders} handles erasure, and
- * {@code CustodianRegistry} handles the nodes' declarations. See {@code ledger-core/docs/start/erasure.md}.
+ * {@code CustodianRegistry} handles the nodes' declarations. See {@code ledger-core/docs/features/attachments.md}.
  */
 @RecordGroups(AttachmentRecords.class)
 public final class AttachmentsContract extends RecordContract {

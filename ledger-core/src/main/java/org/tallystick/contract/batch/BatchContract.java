@@ -33,7 +33,7 @@ import org.tallystick.support.Experimental;
  * Built-in contract that dispatches atomic batches and scheduled calls to other contracts, and closes idempotency keys.
  *
  * <p>It is stateless, and present on every ledger without a genesis entry. Its transactions get neither an exemption from
- * admission nor reserved capacity. See {@code ledger-core/docs/reference/built-in-contracts.md}.
+ * admission nor reserved capacity. See {@code ledger-core/docs/start/calls-and-events.md}.
  */
 public final class BatchContract extends RecordContract {
     /** The contract's id. */

@@ -29,7 +29,7 @@ import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
 
-/** JSON mapping for the values in a {@link RecordValue}, as specified in {@code ledger-core/docs/reference/http-api.md}. */
+/** JSON mapping for the values in a {@link RecordValue}, as specified in {@code ledger-core/docs/start/http.md}. */
 public final class ValueJson {
     /** The type discriminator of a variant. */
     public static final String TYPE = "_type";

@@ -8,7 +8,7 @@ import org.tallystick.support.Experimental;
 
 /**
  * A pluggable consensus engine. Constructors must have no side effects; one instance may serve several nodes. See
- * {@code ledger-core/docs/reference/engine-spi.md}.
+ * {@code ledger-core/docs/extend/writing-an-engine.md}.
  */
 public interface ConsensusEngine {
     /** Returns the name by which a genesis selects this engine, such as {@code bft}. */

@@ -57,7 +57,7 @@ import org.tallystick.support.ThrottledLogger;
  *
  * <p>It writes on its own thread over one connection, and uses another connection for each {@link #list}. A slow, full or
  * unavailable database never delays blocks: {@link #lag()} and the node's health report it, and the projection retries every
- * second. A database that contains blocks which the ledger has lost is rebuilt. See {@code ledger-core/docs/reference/sql-projection.md} for
+ * second. A database that contains blocks which the ledger has lost is rebuilt. See {@code ledger-core/docs/start/sql.md} for
  * column names and types.
  */
 public final class SqlProjection implements Projection {

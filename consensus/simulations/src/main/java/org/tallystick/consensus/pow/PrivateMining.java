@@ -18,7 +18,7 @@ import org.tallystick.testkit.sim.byzantine.ByzantineBehaviour;
  * then broadcasts them. Sends nothing else meanwhile.
  */
 record PrivateMining() implements ByzantineBehaviour {
-    /** Offset of the message kind, and its value for blocks; see {@code consensus-poa.md}. */
+    /** Offset of the message kind, and its value for blocks; see {@code consensus-poa-pow.md}. */
     private static final int KIND_AT = 41;
 
     private static final int BLOCKS = 1;

@@ -66,7 +66,7 @@ public interface Dossiers {
      * A version to file.
      *
      * @param base the current version number; 0 if there must be no current version
-     * @param value a record of a kind registered by the application; at most 32 KiB as JSON
+     * @param value a record of a kind registered by the application; at most 32,000 bytes as JSON
      * @param file a file such as a photo, or empty
      * @param receiver the other organisation that can read this version
      */

@@ -74,7 +74,7 @@ public record AnchoredProof(Bytes proof, Optional<AnchorEvidence> evidence) {
         return new AnchoredProof(proof, Optional.of(other));
     }
 
-    /** Encodes the file as specified in {@code ledger-core/docs/reference/anchors.md}. */
+    /** Encodes the file as specified in {@code ledger-core/docs/features/anchors.md}. */
     public Bytes toBytes() {
         return new CanonicalWriter(proof.size())
                 .raw(proof)

@@ -1,2 +1,2 @@
-/** The Kafka Connect source connector; see {@code ledger-core/docs/run/kafka.md}. */
+/** The Kafka Connect source connector; see {@code ledger-core/docs/start/sql.md}. */
 package org.tallystick.kafka;

@@ -9,7 +9,7 @@ import org.tallystick.model.LedgerException;
  * <p>Retry: yes.
  *
  * <p>Remedy: Restore access to the device; see
- * {@code ledger-core/docs/run/hsm-and-vault.md#when-the-hsm-or-vault-is-unavailable}.
+ * {@code ledger-core/docs/run/keys.md#when-the-hsm-or-vault-is-unavailable}.
  */
 public final class DeviceException extends LedgerException {
     private static final long serialVersionUID = 1L;

@@ -4,7 +4,7 @@ import java.time.Duration;
 import org.tallystick.support.Experimental;
 
 /**
- * The configurable resource limits of a gateway. {@code ledger-core/docs/reference/http-api.md} also lists the fixed limits.
+ * The configurable resource limits of a gateway. {@code ledger-core/docs/start/http.md} also lists the fixed limits.
  *
  * @param connections maximum open connections; a further one evicts the oldest connection of the payer with the most. Half may
  *     be streams

@@ -1,5 +1,5 @@
 // The Tallystick JavaScript client, for browsers and Node 20 or later. This module exports the entire public API. See
-// docs/reference/http-api.md for the JSON format of values and docs/reference/formats.md for the binary formats.
+// docs/start/http.md for the JSON format of values and docs/reference/formats.md for the binary formats.
 
 export { fromHex, toHex } from './js/client/bytes.js';
 export { stateRoot } from './js/client/claims.js';

@@ -1,4 +1,4 @@
-/** Spring Boot auto-configuration for an embedded blockchain node. See {@code ledger-core/docs/run/spring.md}. */
+/** Spring Boot auto-configuration for an embedded blockchain node. See {@code ledger-core/docs/start/spring.md}. */
 @NullMarked
 package org.tallystick.spring;
 

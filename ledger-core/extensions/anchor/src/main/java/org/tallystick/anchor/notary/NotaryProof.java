@@ -38,7 +38,7 @@ import org.tallystick.proof.VerificationResult.Reason;
  * <li>Have a node prove the {@link #request}, and add the result with {@link #withLedgerProof}.
  * </ol>
  *
- * <p>A verifier calls {@link #read} and {@link #verify}, and needs no node. See {@code docs/reference/anchors.md} for the
+ * <p>A verifier calls {@link #read} and {@link #verify}, and needs no node. See {@code docs/features/anchors.md} for the
  * format.
  */
 public final class NotaryProof {

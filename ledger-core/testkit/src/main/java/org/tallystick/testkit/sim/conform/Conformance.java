@@ -14,7 +14,7 @@ import org.tallystick.testkit.sim.scenario.ScenarioText;
 
 /**
  * Tries to break a consensus engine within its {@linkplain ConsensusEngine#faultModel fault model}. The more its {@link
- * EngineInspector} implements, the stronger the attacks. See {@code ledger-core/docs/extend/conformance.md}.
+ * EngineInspector} implements, the stronger the attacks. See {@code ledger-core/docs/extend/simulator.md}.
  *
  * <pre>{@code
  * assertThat(Conformance.of(engine).check().failures()).isEmpty();

@@ -316,7 +316,7 @@ public final class SimRun {
     }
 
     /**
-     * Healing does not remove a slow call that is pending. By the deadlines in {@code execution-faults.md}, it can occupy a validator
+     * Healing does not remove a slow call that is pending. By the deadlines in {@code contract-code.md}, it can occupy a validator
      * that the quorum needs for T in that validator's own build or dry run, 2 T in the proposal of each other validator, and 2 s of
      * warm-up.
      */

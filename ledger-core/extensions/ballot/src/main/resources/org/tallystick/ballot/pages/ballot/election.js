@@ -1,4 +1,4 @@
-// A Belenios election: a poll's questions and public key. See docs/reference/ballots.md for the formats.
+// A Belenios election: a poll's questions and public key. See docs/features/polls.md for the formats.
 import { fromHex, sha256, utf8 } from '../../js/client/bytes.js';
 import { check } from '../../js/client/errors.js';
 import { Element } from './group.js';

@@ -14,7 +14,7 @@ import { readElection, toCompact } from './election.js';
 /** @typedef {Proof & {value: any}} ProvenRow its `value` is null if the table has no such row */
 
 /**
- * The rows `heads`, `terms` and `elections` of docs/reference/poll.md.
+ * The rows `heads`, `terms` and `elections` of docs/features/polls.md.
  * @typedef {object} ProvenPoll
  * @property {any} head
  * @property {any} terms

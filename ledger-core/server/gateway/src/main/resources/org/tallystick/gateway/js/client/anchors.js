@@ -1,4 +1,4 @@
-// Verifies a proof's anchor, following docs/reference/anchors.md.
+// Verifies a proof's anchor, following docs/features/anchors.md.
 import { ByteReader, U16, U32, U64, U8, fromHex, fromUtf8, sha256, tag, toHex } from './bytes.js';
 import { isIncluded, readPath } from './claims.js';
 import { isSameBytes } from './der.js';

@@ -1,5 +1,5 @@
 // Ed25519 (RFC 8032) using BigInt, for browsers without Web Crypto support for it and for signatures that Web Crypto
-// rejects. Verification follows the ledger's rule in docs/reference/crypto.md. Signing performs the same steps for
+// rejects. Verification follows the ledger's rule in docs/reference/formats.md. Signing performs the same steps for
 // every secret, but BigInt is not constant-time, so keys.js uses it only as a last resort. The curve arithmetic is
 // exported for the secret ballot group.
 import { digest, fromHex, join, toHex } from './bytes.js';

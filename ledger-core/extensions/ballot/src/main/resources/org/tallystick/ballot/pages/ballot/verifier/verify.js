@@ -1,5 +1,5 @@
 // Verifies a poll's record (a Belenios `.bel` file) offline, trusting nothing in the file. This is a second
-// implementation of `PollVerifier` and returns the same verdicts. See docs/reference/ballots.md for the checks.
+// implementation of `PollVerifier` and returns the same verdicts. See docs/features/polls.md for the checks.
 import { Element } from '../group.js';
 import { checkCount } from './count.js';
 import { PollRecord } from './record.js';
