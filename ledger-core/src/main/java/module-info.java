@@ -47,7 +47,7 @@ module org.tallystick.core {
     // Internal to Tallystick's modules. These packages have no compatibility guarantee.
     exports org.tallystick.internal.limiter to // and, at run time, to each loaded contract
             org.tallystick.testkit;
-    exports org.tallystick.internal.chain to
+    exports org.tallystick.internal.node.chain to
             org.tallystick.testkit;
     exports org.tallystick.internal.code to
             org.tallystick,
@@ -57,20 +57,20 @@ module org.tallystick.core {
             org.tallystick.processor,
             org.tallystick.spring,
             org.tallystick.testkit;
-    exports org.tallystick.internal.codec to
+    exports org.tallystick.internal.common.codec to
             org.tallystick.cli,
             org.tallystick.client,
             org.tallystick.gateway,
             org.tallystick.node,
             org.tallystick.testkit;
-    exports org.tallystick.internal.contract to
+    exports org.tallystick.internal.common.contract to
             org.tallystick.attachments,
             org.tallystick.cli,
             org.tallystick.gateway,
             org.tallystick.node,
             org.tallystick.spring,
             org.tallystick.testkit;
-    exports org.tallystick.internal.crypto to
+    exports org.tallystick.internal.common.crypto to
             org.tallystick.anchor,
             org.tallystick.attachments,
             org.tallystick.ballot,
@@ -86,9 +86,9 @@ module org.tallystick.core {
     exports org.tallystick.internal.execution to
             org.tallystick.cli,
             org.tallystick.testkit;
-    exports org.tallystick.internal.fees to
+    exports org.tallystick.internal.node.fees to
             org.tallystick.testkit;
-    exports org.tallystick.internal.files to
+    exports org.tallystick.internal.common.files to
             org.tallystick.anchor,
             org.tallystick.ballot,
             org.tallystick.cli,
@@ -96,12 +96,12 @@ module org.tallystick.core {
             org.tallystick.projection,
             org.tallystick.signers,
             org.tallystick.storage;
-    exports org.tallystick.internal.health to
+    exports org.tallystick.internal.node.health.findings to
             org.tallystick.cli;
-    exports org.tallystick.internal.http to
+    exports org.tallystick.internal.common.http to
             org.tallystick.anchor,
             org.tallystick.ballot;
-    exports org.tallystick.internal.lifecycle to
+    exports org.tallystick.internal.node.lifecycle to
             org.tallystick,
             org.tallystick.anchor,
             org.tallystick.ballot,
@@ -114,11 +114,11 @@ module org.tallystick.core {
             org.tallystick.relay,
             org.tallystick.spring,
             org.tallystick.storage;
-    exports org.tallystick.internal.mempool to
+    exports org.tallystick.internal.node.mempool to
             org.tallystick.client,
             org.tallystick.gateway,
             org.tallystick.testkit;
-    exports org.tallystick.internal.merkle to
+    exports org.tallystick.internal.common.merkle to
             org.tallystick.anchor,
             org.tallystick.attachments,
             org.tallystick.client,
@@ -127,18 +127,18 @@ module org.tallystick.core {
     exports org.tallystick.internal.node to
             org.tallystick.node,
             org.tallystick.testkit;
-    exports org.tallystick.internal.policy to
+    exports org.tallystick.internal.node.policy to
             org.tallystick.testkit;
-    exports org.tallystick.internal.query to
+    exports org.tallystick.internal.node.query to
             org.tallystick.cli,
             org.tallystick.client,
             org.tallystick.gateway;
-    exports org.tallystick.internal.quota to
+    exports org.tallystick.internal.node.quota to
             org.tallystick.gateway;
-    exports org.tallystick.internal.remote to
+    exports org.tallystick.internal.client.remote to
             org.tallystick.client,
             org.tallystick.gateway;
-    exports org.tallystick.internal.runtime to
+    exports org.tallystick.internal.common.runtime to
             org.tallystick,
             org.tallystick.anchor,
             org.tallystick.attachments,
@@ -153,7 +153,7 @@ module org.tallystick.core {
             org.tallystick.spring,
             org.tallystick.storage,
             org.tallystick.testkit;
-    exports org.tallystick.internal.schema to
+    exports org.tallystick.internal.common.schema to
             org.tallystick.cli,
             org.tallystick.gateway,
             org.tallystick.jackson,
@@ -163,17 +163,17 @@ module org.tallystick.core {
             org.tallystick.relay,
             org.tallystick.spring,
             org.tallystick.testkit;
-    exports org.tallystick.internal.state to
+    exports org.tallystick.internal.execution.state to
             org.tallystick.testkit;
-    exports org.tallystick.internal.sync to
+    exports org.tallystick.internal.node.sync to
             org.tallystick.testkit;
-    exports org.tallystick.internal.sync.wire to
+    exports org.tallystick.internal.node.sync.wire to
             org.tallystick.testkit;
-    exports org.tallystick.internal.text to
+    exports org.tallystick.internal.common.text to
             org.tallystick,
             org.tallystick.cli,
             org.tallystick.testkit;
-    exports org.tallystick.internal.trie to
+    exports org.tallystick.internal.execution.trie to
             org.tallystick.testkit;
 
     uses org.tallystick.spi.attachments.AttachmentProvider;

@@ -3,7 +3,7 @@ package org.tallystick.api;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.internal.code.CodePackager;
-import org.tallystick.internal.contract.ReleaseRules;
+import org.tallystick.internal.common.contract.ReleaseRules;
 import org.tallystick.model.ContractRef;
 
 /** Packages smart contracts for a genesis or a release. Thread-safe. */

@@ -17,7 +17,7 @@ import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.governance.Readiness;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.internal.code.CodePackager;
-import org.tallystick.internal.files.InputFiles;
+import org.tallystick.internal.common.files.InputFiles;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;

@@ -24,7 +24,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Proven;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
-import org.tallystick.internal.contract.SystemContext;
+import org.tallystick.internal.common.contract.SystemContext;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;

@@ -15,7 +15,7 @@ import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.schema.EventFormat;
+import org.tallystick.internal.common.schema.EventFormat;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;

@@ -2,8 +2,8 @@ package org.tallystick.codec;
 
 import java.util.Arrays;
 import java.util.function.Consumer;
+import org.tallystick.internal.common.text.CallLimit;
 import org.tallystick.internal.limiter.ExecutionLimiter;
-import org.tallystick.internal.text.CallLimit;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;

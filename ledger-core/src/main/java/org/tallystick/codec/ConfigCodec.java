@@ -3,7 +3,7 @@ package org.tallystick.codec;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.text.PosixTimeZone;
+import org.tallystick.internal.common.text.PosixTimeZone;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;

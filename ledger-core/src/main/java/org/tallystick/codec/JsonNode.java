@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.tallystick.internal.text.TextBounds;
+import org.tallystick.internal.common.text.TextBounds;
 import org.tallystick.support.Experimental;
 
 /**

@@ -3,7 +3,7 @@ package org.tallystick.contract;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.schema.ValueCodec;
+import org.tallystick.internal.common.schema.ValueCodec;
 import org.tallystick.model.Bytes;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.ContractSchema.Operation;

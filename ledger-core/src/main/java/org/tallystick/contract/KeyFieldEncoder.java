@@ -2,9 +2,9 @@ package org.tallystick.contract;
 
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.schema.Binding;
-import org.tallystick.internal.schema.ValueCodec;
-import org.tallystick.internal.text.CallLimit;
+import org.tallystick.internal.common.schema.Binding;
+import org.tallystick.internal.common.schema.ValueCodec;
+import org.tallystick.internal.common.text.CallLimit;
 import org.tallystick.model.Bytes;
 import org.tallystick.schema.FieldType;
 

@@ -23,7 +23,7 @@ import org.tallystick.codec.JsonNode;
 import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.RecordShape.Limits;
-import org.tallystick.internal.schema.ValueJson;
+import org.tallystick.internal.common.schema.ValueJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 import org.tallystick.schema.FieldType.Basic;

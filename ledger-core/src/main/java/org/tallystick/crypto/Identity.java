@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.tallystick.internal.crypto.KeyUsageLog;
+import org.tallystick.internal.common.crypto.KeyUsageLog;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
 

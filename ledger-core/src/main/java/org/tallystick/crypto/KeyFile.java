@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.tallystick.crypto.KeyFileException.Kind;
-import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.common.crypto.JdkProvider;
 import org.tallystick.support.AtomicFiles;
 import org.tallystick.support.GitIgnore;
 import org.tallystick.support.OwnerOnlyFile;

@@ -18,8 +18,8 @@ import org.bouncycastle.asn1.pkcs.PBES2Parameters;
 import org.bouncycastle.asn1.pkcs.PBKDF2Params;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
-import org.tallystick.internal.crypto.JdkProvider;
-import org.tallystick.internal.crypto.Pbkdf2;
+import org.tallystick.internal.common.crypto.JdkProvider;
+import org.tallystick.internal.common.crypto.Pbkdf2;
 
 /**
  * Passphrase-based encryption per PKCS #5 (RFC 8018, PBES2): PBKDF2 with HMAC-SHA-256 over the UTF-8 passphrase, then AES-256

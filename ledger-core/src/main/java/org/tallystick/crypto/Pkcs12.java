@@ -35,9 +35,9 @@ import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
 import org.bouncycastle.pkcs.PKCSException;
 import org.bouncycastle.pkcs.bc.BcPKCS12MacCalculatorBuilder;
 import org.bouncycastle.pkcs.bc.BcPKCS12MacCalculatorBuilderProvider;
-import org.tallystick.internal.crypto.JdkSha256Digest;
-import org.tallystick.internal.crypto.RandomPassphrases;
-import org.tallystick.internal.crypto.SelfSignedCertificate;
+import org.tallystick.internal.common.crypto.JdkSha256Digest;
+import org.tallystick.internal.common.crypto.RandomPassphrases;
+import org.tallystick.internal.common.crypto.SelfSignedCertificate;
 
 /**
  * Stores named Ed25519 keys in a PKCS #12 file (RFC 7292). Each key is encrypted with {@link PassphraseCipher} and paired with

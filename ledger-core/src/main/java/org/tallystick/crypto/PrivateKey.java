@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.bouncycastle.crypto.CryptoServicesRegistrar;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 import org.jspecify.annotations.Nullable;
-import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.common.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;

@@ -2,7 +2,7 @@ package org.tallystick.crypto;
 
 import java.security.DigestException;
 import java.security.MessageDigest;
-import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.common.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.support.Experimental;

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.tallystick.internal.text.TextBounds;
+import org.tallystick.internal.common.text.TextBounds;
 
 /**
  * The on-chain code of one contract version: everything that a node needs to run it. Immutable. Construction neither runs nor

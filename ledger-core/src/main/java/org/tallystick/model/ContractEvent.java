@@ -1,8 +1,8 @@
 package org.tallystick.model;
 
 import java.util.Objects;
-import org.tallystick.internal.text.CallLimit;
-import org.tallystick.internal.text.TextBounds;
+import org.tallystick.internal.common.text.CallLimit;
+import org.tallystick.internal.common.text.TextBounds;
 
 /**
  * An event emitted by a contract. It is part of the receipt, and so attested by the block.

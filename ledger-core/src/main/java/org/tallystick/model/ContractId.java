@@ -5,7 +5,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.Provider;
 import java.security.Security;
-import org.tallystick.internal.text.TextBounds;
+import org.tallystick.internal.common.text.TextBounds;
 
 /**
  * A contract id, which is also the contract's state namespace.

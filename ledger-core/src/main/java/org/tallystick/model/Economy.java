@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.tallystick.internal.text.TextBounds;
+import org.tallystick.internal.common.text.TextBounds;
 import org.tallystick.support.Experimental;
 
 /**

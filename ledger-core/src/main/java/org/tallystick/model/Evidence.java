@@ -1,7 +1,7 @@
 package org.tallystick.model;
 
 import java.util.Objects;
-import org.tallystick.internal.text.TextBounds;
+import org.tallystick.internal.common.text.TextBounds;
 
 /**
  * Evidence of equivocation: two signed messages of one validator, of which an honest one signs only one. Anyone can verify

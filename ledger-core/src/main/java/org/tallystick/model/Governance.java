@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.tallystick.internal.text.Names;
+import org.tallystick.internal.common.text.Names;
 
 /**
  * The governors of an epoch, who change validators, parameters and governors. Any {@code threshold} of them can approve a

@@ -1,7 +1,7 @@
 package org.tallystick.model;
 
 import java.util.Objects;
-import org.tallystick.internal.text.Names;
+import org.tallystick.internal.common.text.Names;
 
 /**
  * An organisation that votes on governance proposals, such as changes of validators and parameters.

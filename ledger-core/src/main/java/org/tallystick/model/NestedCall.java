@@ -1,7 +1,7 @@
 package org.tallystick.model;
 
 import java.util.Objects;
-import org.tallystick.internal.text.TextBounds;
+import org.tallystick.internal.common.text.TextBounds;
 import org.tallystick.support.Experimental;
 
 /**

@@ -5,9 +5,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
-import org.tallystick.internal.text.CallLimit;
-import org.tallystick.internal.text.RevertText;
-import org.tallystick.internal.text.TextBounds;
+import org.tallystick.internal.common.text.CallLimit;
+import org.tallystick.internal.common.text.RevertText;
+import org.tallystick.internal.common.text.TextBounds;
 
 /** The outcome of an executed transaction. The sequence number is consumed regardless of the outcome. */
 public sealed interface Outcome {

@@ -2,8 +2,8 @@ package org.tallystick.model;
 
 import java.time.Duration;
 import java.time.ZoneId;
-import org.tallystick.internal.text.PosixTimeZone;
-import org.tallystick.internal.text.PosixTimeZonePrinter;
+import org.tallystick.internal.common.text.PosixTimeZone;
+import org.tallystick.internal.common.text.PosixTimeZonePrinter;
 
 /**
  * The parameters of a ledger. They are part of its state: identical on all nodes, and changed only by governance, never by

@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tallystick.internal.text.TextEscaper;
+import org.tallystick.internal.common.text.TextEscaper;
 import org.tallystick.support.Experimental;
 
 /**

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.tallystick.internal.text.TextBounds;
+import org.tallystick.internal.common.text.TextBounds;
 import org.tallystick.support.Experimental;
 
 /**

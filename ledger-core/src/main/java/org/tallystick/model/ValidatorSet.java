@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.IntPredicate;
-import org.tallystick.internal.text.Names;
+import org.tallystick.internal.common.text.Names;
 
 /**
  * The validators of an epoch and their voting powers. Quorums are measured in voting power, which equals the validator count if

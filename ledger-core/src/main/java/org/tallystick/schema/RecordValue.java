@@ -9,7 +9,7 @@ import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.tallystick.internal.codec.TimeFields;
+import org.tallystick.internal.common.codec.TimeFields;
 import org.tallystick.model.Amount;
 import org.tallystick.model.SafeText;
 import org.tallystick.support.Experimental;

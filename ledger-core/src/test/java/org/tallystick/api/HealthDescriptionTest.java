@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.api.Health.Cause;
 import org.tallystick.api.Health.Finding;
 import org.tallystick.api.Health.State;
-import org.tallystick.internal.health.Findings;
+import org.tallystick.internal.node.health.findings.Findings;
 
 class HealthDescriptionTest {
     private static final Finding GAP = Findings.consumerGap("export", 3);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.tallystick.internal.text.Names;
+import org.tallystick.internal.common.text.Names;
 
 class NamesTest {
     @Test

@@ -18,7 +18,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.access.AccessContract;
-import org.tallystick.internal.health.Findings;
+import org.tallystick.internal.node.health.findings.Findings;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordValue;

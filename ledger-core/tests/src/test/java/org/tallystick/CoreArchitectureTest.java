@@ -36,12 +36,12 @@ class CoreArchitectureTest extends ArchitectureContract {
         "org.tallystick.proof..",
         "org.tallystick.bridge..",
         "org.tallystick.spi..",
-        "org.tallystick.internal.text..",
-        "org.tallystick.internal.codec..",
-        "org.tallystick.internal.schema..",
-        "org.tallystick.internal.contract..",
-        "org.tallystick.internal.governance..",
-        "org.tallystick.internal.runtime.."
+        "org.tallystick.internal.common.text..",
+        "org.tallystick.internal.common.codec..",
+        "org.tallystick.internal.common.schema..",
+        "org.tallystick.internal.common.contract..",
+        "org.tallystick.internal.execution.governance..",
+        "org.tallystick.internal.common.runtime.."
     };
 
     /** The internal packages that belong to the layer of a public package, and obey its rules. */

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SecretAccess;
-import org.tallystick.internal.crypto.JdkProvider;
-import org.tallystick.internal.crypto.SelfSignedCertificate;
+import org.tallystick.internal.common.crypto.JdkProvider;
+import org.tallystick.internal.common.crypto.SelfSignedCertificate;
 import org.tallystick.model.PublicKey;
 import org.tallystick.spi.transport.TransportException;
 

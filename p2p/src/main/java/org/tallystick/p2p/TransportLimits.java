@@ -1,6 +1,6 @@
 package org.tallystick.p2p;
 
-import org.tallystick.internal.runtime.HeapBudget;
+import org.tallystick.internal.common.runtime.HeapBudget;
 import org.tallystick.support.Experimental;
 
 /**

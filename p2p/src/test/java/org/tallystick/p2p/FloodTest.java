@@ -24,7 +24,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.crypto.SecretAccess;
-import org.tallystick.internal.crypto.SelfSignedCertificate;
+import org.tallystick.internal.common.crypto.SelfSignedCertificate;
 import org.tallystick.testkit.net.TestNode;
 
 /** A restarted validator reconnects immediately despite a connection flood from unknown peers. */

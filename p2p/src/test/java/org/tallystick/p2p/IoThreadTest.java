@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.internal.common.runtime.SystemRuntime;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 class IoThreadTest {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.crypto.SecretAccess;
-import org.tallystick.internal.crypto.SelfSignedCertificate;
+import org.tallystick.internal.common.crypto.SelfSignedCertificate;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.p2p.wire.Wire;

@@ -23,7 +23,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SecretAccess;
-import org.tallystick.internal.crypto.SelfSignedCertificate;
+import org.tallystick.internal.common.crypto.SelfSignedCertificate;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.crypto.SecretAccess;
-import org.tallystick.internal.crypto.SelfSignedCertificate;
+import org.tallystick.internal.common.crypto.SelfSignedCertificate;
 import org.tallystick.testkit.net.TestNode;
 
 /** Only the private key proves an id, in each handshake; what an earlier connection left behind does not. */

@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.internal.common.runtime.SystemRuntime;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.p2p.wire.Wire;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.crypto.SecretAccess;
-import org.tallystick.internal.crypto.SelfSignedCertificate;
+import org.tallystick.internal.common.crypto.SelfSignedCertificate;
 import org.tallystick.testkit.net.TestNode;
 
 /** What does not speak the protocol is cut off, costs little, and disturbs nobody. */

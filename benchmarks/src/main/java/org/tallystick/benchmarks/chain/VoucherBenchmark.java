@@ -30,7 +30,7 @@ import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.code.LoadedCode;
-import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.common.codec.EncodedTransaction;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.model.Bytes;

@@ -15,8 +15,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import org.tallystick.benchmarks.fixture.Transfers;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.BlockCodec;
-import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.common.codec.BlockCodec;
+import org.tallystick.internal.common.codec.EncodedTransaction;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

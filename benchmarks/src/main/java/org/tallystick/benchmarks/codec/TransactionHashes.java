@@ -4,7 +4,7 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.common.codec.EncodedTransaction;
 import org.tallystick.model.Hash;
 
 /** The baseline for transaction decoding: only the digests for the id and the Merkle leaf. */

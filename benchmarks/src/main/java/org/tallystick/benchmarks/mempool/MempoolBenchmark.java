@@ -18,10 +18,10 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import org.tallystick.benchmarks.fixture.Transfers;
-import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.common.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator;
-import org.tallystick.internal.mempool.Mempool;
-import org.tallystick.internal.mempool.MempoolLimits;
+import org.tallystick.internal.node.mempool.Mempool;
+import org.tallystick.internal.node.mempool.MempoolLimits;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
 

@@ -21,7 +21,7 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 import org.tallystick.benchmarks.fixture.LoopbackEcho;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.internal.common.runtime.SystemRuntime;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.p2p.NettyTransport;

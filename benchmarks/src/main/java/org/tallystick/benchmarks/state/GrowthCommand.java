@@ -23,7 +23,7 @@ import org.tallystick.benchmarks.cluster.counters.NodeCounters;
 import org.tallystick.benchmarks.cluster.counters.ThreadCounters;
 import org.tallystick.benchmarks.fixture.ProcessUsage;
 import org.tallystick.benchmarks.fixture.TemporaryDirectory;
-import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.common.codec.EncodedTransaction;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

@@ -25,9 +25,9 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.SignatureCheck;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.SignatureVerifier;
-import org.tallystick.internal.codec.EncodedTransaction;
-import org.tallystick.internal.codec.TransactionDecoder;
-import org.tallystick.internal.mempool.TransactionValidator;
+import org.tallystick.internal.common.codec.EncodedTransaction;
+import org.tallystick.internal.common.codec.TransactionDecoder;
+import org.tallystick.internal.node.mempool.TransactionValidator;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

@@ -3,8 +3,8 @@ package org.tallystick.benchmarks.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.tallystick.internal.trie.BucketTrie;
-import org.tallystick.internal.trie.StateTree;
+import org.tallystick.internal.execution.trie.BucketTrie;
+import org.tallystick.internal.execution.trie.StateTree;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.testkit.store.InMemoryStorage;

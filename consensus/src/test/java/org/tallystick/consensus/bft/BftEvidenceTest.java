@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.EvidenceCodec;
+import org.tallystick.internal.common.codec.EvidenceCodec;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Evidence;
 import org.tallystick.model.PublicKey;

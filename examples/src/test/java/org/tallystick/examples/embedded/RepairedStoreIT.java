@@ -27,7 +27,7 @@ import org.tallystick.api.StoreReport;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.node.chain.FinalChain;
 import org.tallystick.model.Receipt;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.spi.storage.ColumnFamily;

@@ -32,7 +32,7 @@ import org.tallystick.examples.market.MarketModel.Deal;
 import org.tallystick.examples.market.MarketModel.Pause;
 import org.tallystick.examples.market.MarketModel.Payment;
 import org.tallystick.examples.market.MarketModel.Refusal;
-import org.tallystick.internal.codec.ReceiptCodec;
+import org.tallystick.internal.common.codec.ReceiptCodec;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.ContractId;

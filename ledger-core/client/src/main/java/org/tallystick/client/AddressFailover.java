@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
-import org.tallystick.internal.remote.WebOrigins;
+import org.tallystick.internal.client.remote.WebOrigins;
 import org.tallystick.support.ThrottledLogger;
 
 /**

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.ReceiptCodec;
+import org.tallystick.internal.common.codec.ReceiptCodec;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Receipt;

@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.remote.WireCodec;
+import org.tallystick.internal.client.remote.WireCodec;
 import org.tallystick.model.Bytes;
 
 /**

@@ -17,7 +17,7 @@ import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.tallystick.client.GatewayCall.ResponseContext;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.remote.WireCodec;
+import org.tallystick.internal.client.remote.WireCodec;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.support.Backoff;
 import org.tallystick.support.Scheduler;

@@ -20,7 +20,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import javax.net.ssl.SSLContext;
 import org.tallystick.api.LedgerClosedException;
-import org.tallystick.internal.remote.WireCodec;
+import org.tallystick.internal.client.remote.WireCodec;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.support.Scheduler;

@@ -16,7 +16,7 @@ import org.tallystick.api.ProofResult;
 import org.tallystick.client.GatewayPool.IfStale;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.consensus.registry.EngineRegistry;
-import org.tallystick.internal.remote.WireCodec;
+import org.tallystick.internal.client.remote.WireCodec;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;

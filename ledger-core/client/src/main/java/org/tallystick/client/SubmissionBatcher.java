@@ -15,8 +15,8 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.tallystick.client.HttpTransport.Reply;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.remote.SharedRequestCodec;
-import org.tallystick.internal.remote.SharedRequestCodec.PartResponse;
+import org.tallystick.internal.client.remote.SharedRequestCodec;
+import org.tallystick.internal.client.remote.SharedRequestCodec.PartResponse;
 import org.tallystick.model.Bytes;
 
 /**

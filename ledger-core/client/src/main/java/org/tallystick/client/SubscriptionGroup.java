@@ -13,7 +13,7 @@ import org.tallystick.api.ContractCodecs;
 import org.tallystick.api.EventSubscription;
 import org.tallystick.api.FinalEvent;
 import org.tallystick.contract.Event;
-import org.tallystick.internal.remote.SubjectFilter;
+import org.tallystick.internal.client.remote.SubjectFilter;
 
 /**
  * A client's subscriptions to one type of event or one contract, the units of access rights. As with etcd's synced and unsynced watchers,

@@ -26,7 +26,7 @@ import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.Programs;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.bootstrap.HttpGateway;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.internal.common.runtime.SystemRuntime;
 
 /** A host name has three addresses, and only the last has a gateway. The client runs in a JVM with its own hosts file. */
 class AddressFailoverTest extends RemoteFixture {

@@ -24,7 +24,7 @@ import org.tallystick.api.LedgerClosedException;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.LogContract;
 import org.tallystick.fixtures.Town;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.internal.common.runtime.SystemRuntime;
 
 /** More callbacks block than there are threads for them. */
 class BlockingCallbacksIT extends RemoteFixture {

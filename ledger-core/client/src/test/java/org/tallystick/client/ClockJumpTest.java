@@ -34,7 +34,7 @@ import org.tallystick.contract.store.LogContract;
 import org.tallystick.fixtures.AdjustableClock;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.Town;
-import org.tallystick.internal.remote.WireCodec;
+import org.tallystick.internal.client.remote.WireCodec;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SignedTransaction;

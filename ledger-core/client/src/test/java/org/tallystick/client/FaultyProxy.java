@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.remote.WireCodec;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.internal.client.remote.WireCodec;
+import org.tallystick.internal.common.runtime.SystemRuntime;
 import org.tallystick.model.Bytes;
 
 /** An HTTP proxy in front of a gateway, which a test can make lose, delay and forge responses. */

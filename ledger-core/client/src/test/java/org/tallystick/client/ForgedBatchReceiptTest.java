@@ -19,7 +19,7 @@ import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.store.LogContract;
 import org.tallystick.contract.store.LogEntry;
 import org.tallystick.fixtures.Town;
-import org.tallystick.internal.remote.WireCodec;
+import org.tallystick.internal.client.remote.WireCodec;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;

@@ -84,7 +84,7 @@ import org.tallystick.fixtures.MorePets;
 import org.tallystick.fixtures.Pets;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.bootstrap.HttpGateway;
-import org.tallystick.internal.remote.PositionToken;
+import org.tallystick.internal.client.remote.PositionToken;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;

@@ -33,7 +33,7 @@ import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.Pets;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.bootstrap.HttpGateway;
-import org.tallystick.internal.remote.WireCodec;
+import org.tallystick.internal.client.remote.WireCodec;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 

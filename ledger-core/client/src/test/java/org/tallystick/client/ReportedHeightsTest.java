@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.internal.common.runtime.SystemRuntime;
 
 /** A false height delays a gateway once, and never weakens read-your-writes between honest gateways. */
 class ReportedHeightsTest {

@@ -32,7 +32,7 @@ import org.tallystick.api.Subscription;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.LogContract;
 import org.tallystick.fixtures.Town;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.internal.common.runtime.SystemRuntime;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.remote.SubjectFilter;
+import org.tallystick.internal.client.remote.SubjectFilter;
 import org.tallystick.model.Bytes;
 
 class SubjectFilterTest {

@@ -19,7 +19,7 @@ import org.tallystick.api.ProofRequest;
 import org.tallystick.attachments.internal.CustodianCases;
 import org.tallystick.certificates.CertificateCodeCases;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.internal.merkle.MerkleTree;
+import org.tallystick.internal.common.merkle.MerkleTree;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;

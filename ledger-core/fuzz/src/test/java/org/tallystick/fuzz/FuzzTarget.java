@@ -3,7 +3,7 @@ package org.tallystick.fuzz;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.tallystick.gateway.internal.http.GatewayCases;
-import org.tallystick.internal.sync.SnapshotCases;
+import org.tallystick.internal.node.sync.SnapshotCases;
 import org.tallystick.p2p.FrameCases;
 
 /** The fuzz targets, each a group of decoders. {@code .ci/fuzz} reads their names from this file. */

@@ -25,7 +25,7 @@ import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.code.RequestNames;
 import org.tallystick.internal.code.VersionRewriter;
 import org.tallystick.internal.code.check.BoundedReader;
-import org.tallystick.internal.codec.ContractCodeCodec;
+import org.tallystick.internal.common.codec.ContractCodeCodec;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.schema.ContractSchema;

@@ -2,8 +2,8 @@ package org.tallystick.fuzz;
 
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.EncodedTransaction;
-import org.tallystick.internal.codec.EvidenceCodec;
+import org.tallystick.internal.common.codec.EncodedTransaction;
+import org.tallystick.internal.common.codec.EvidenceCodec;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;

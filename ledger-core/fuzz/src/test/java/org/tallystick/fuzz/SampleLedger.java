@@ -23,7 +23,7 @@ import org.tallystick.contract.store.StoreRecords;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.crypto.Signer;
-import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.node.chain.FinalChain;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;

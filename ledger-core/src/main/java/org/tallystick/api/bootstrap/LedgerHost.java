@@ -1,9 +1,9 @@
 package org.tallystick.api.bootstrap;
 
 import java.util.Objects;
-import org.tallystick.internal.lifecycle.HostEnvironment;
-import org.tallystick.internal.runtime.HostBudget;
-import org.tallystick.internal.tenant.HostResources;
+import org.tallystick.internal.common.runtime.HostBudget;
+import org.tallystick.internal.node.lifecycle.HostEnvironment;
+import org.tallystick.internal.node.tenant.HostResources;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.support.Experimental;
 

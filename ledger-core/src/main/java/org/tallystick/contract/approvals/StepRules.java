@@ -26,7 +26,7 @@ import org.tallystick.contract.approvals.ApprovalsContract.StepResult;
 import org.tallystick.contract.approvals.ApprovalsContract.StepTooLarge;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.batch.BatchContract.Part;
-import org.tallystick.internal.contract.SystemContext;
+import org.tallystick.internal.common.contract.SystemContext;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;

@@ -35,7 +35,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.UnderLegalHold;
 import org.tallystick.contract.attachments.AttachmentRecords.WrongWord;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.contract.ActionTracker;
+import org.tallystick.internal.common.contract.ActionTracker;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;

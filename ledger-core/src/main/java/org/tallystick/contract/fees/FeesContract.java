@@ -13,7 +13,7 @@ import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateValue;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.internal.contract.ActionTracker;
+import org.tallystick.internal.common.contract.ActionTracker;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Economy;

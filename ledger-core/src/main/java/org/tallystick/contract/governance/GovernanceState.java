@@ -11,7 +11,7 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.StateReader;
-import org.tallystick.internal.text.PosixTimeZone;
+import org.tallystick.internal.common.text.PosixTimeZone;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;

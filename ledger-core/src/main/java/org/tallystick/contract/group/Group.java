@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongConsumer;
-import org.tallystick.internal.crypto.ed25519.CurvePoint;
+import org.tallystick.internal.common.crypto.ed25519.CurvePoint;
 import org.tallystick.model.Bytes;
 
 /**

@@ -24,7 +24,7 @@ import org.tallystick.contract.registry.RegistryContract.UploadPart;
 import org.tallystick.contract.registry.RegistryContract.Uploads;
 import org.tallystick.contract.registry.RegistryContract.WrongHash;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.codec.ContractCodeCodec;
+import org.tallystick.internal.common.codec.ContractCodeCodec;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;

@@ -22,7 +22,7 @@ import org.tallystick.contract.staking.StakingRecords.Suspended;
 import org.tallystick.contract.staking.UptimeRules.Status;
 import org.tallystick.contract.staking.UptimeRules.Uptime;
 import org.tallystick.contract.staking.ValidatorElection.Contender;
-import org.tallystick.internal.contract.SystemContext;
+import org.tallystick.internal.common.contract.SystemContext;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;

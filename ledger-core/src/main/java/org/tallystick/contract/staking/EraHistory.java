@@ -9,7 +9,7 @@ import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.staking.StakingRecords.Era;
 import org.tallystick.contract.staking.StakingRecords.Seat;
-import org.tallystick.internal.contract.SystemContext;
+import org.tallystick.internal.common.contract.SystemContext;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.PublicKey;

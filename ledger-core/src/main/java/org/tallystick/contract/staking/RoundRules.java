@@ -25,7 +25,7 @@ import org.tallystick.contract.staking.StakingRecords.RoundClosed;
 import org.tallystick.contract.staking.StakingRecords.Standing;
 import org.tallystick.contract.staking.UptimeRules.Status;
 import org.tallystick.contract.staking.UptimeRules.Uptime;
-import org.tallystick.internal.contract.SystemContext;
+import org.tallystick.internal.common.contract.SystemContext;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.PublicKey;

@@ -25,7 +25,7 @@ import org.tallystick.contract.staking.StakingRecords.Unbonding;
 import org.tallystick.contract.staking.StakingRecords.Withdraw;
 import org.tallystick.contract.staking.StakingRecords.Withdrawn;
 import org.tallystick.contract.staking.StakingRecords.WrongStanding;
-import org.tallystick.internal.contract.SystemContext;
+import org.tallystick.internal.common.contract.SystemContext;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.PublicKey;

@@ -11,7 +11,7 @@ import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
 import org.tallystick.crypto.Signer;
 import org.tallystick.crypto.SigningDomain;
-import org.tallystick.internal.codec.EvidenceCodec;
+import org.tallystick.internal.common.codec.EvidenceCodec;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;

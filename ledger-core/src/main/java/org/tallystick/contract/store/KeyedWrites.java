@@ -5,8 +5,8 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractCodec;
-import org.tallystick.internal.contract.IdempotencyKeys;
-import org.tallystick.internal.contract.SystemContext;
+import org.tallystick.internal.common.contract.IdempotencyKeys;
+import org.tallystick.internal.common.contract.SystemContext;
 
 /**
  * The idempotency keys of the writes in one batch. Each is recorded as if the write were a transaction of its own, so it does not

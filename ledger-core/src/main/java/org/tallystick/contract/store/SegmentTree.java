@@ -5,8 +5,8 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.merkle.MerkleProofs;
-import org.tallystick.internal.merkle.MerkleTree;
+import org.tallystick.internal.common.merkle.MerkleProofs;
+import org.tallystick.internal.common.merkle.MerkleTree;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

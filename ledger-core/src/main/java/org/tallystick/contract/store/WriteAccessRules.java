@@ -16,9 +16,9 @@ import org.tallystick.contract.store.StoreRecords.NotTheOwner;
 import org.tallystick.contract.store.StoreRecords.OwnerNotAccepted;
 import org.tallystick.contract.store.StoreRecords.TooManyWriters;
 import org.tallystick.contract.store.StoreRecords.TransferNotAccepted;
-import org.tallystick.internal.contract.ActionTracker;
-import org.tallystick.internal.contract.ProtocolRule;
-import org.tallystick.internal.contract.SystemContext;
+import org.tallystick.internal.common.contract.ActionTracker;
+import org.tallystick.internal.common.contract.ProtocolRule;
+import org.tallystick.internal.common.contract.SystemContext;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 

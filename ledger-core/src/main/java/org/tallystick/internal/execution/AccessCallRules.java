@@ -5,7 +5,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Payer;
 import org.tallystick.contract.Payer.Purpose;
 import org.tallystick.contract.access.AccessContract;
-import org.tallystick.internal.state.StateReads;
+import org.tallystick.internal.execution.state.StateReads;
 import org.tallystick.model.Transaction;
 
 /** A stopper's calls that pause or resume a contract have reserved capacity. */

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.tallystick.contract.Payer;
 import org.tallystick.contract.Payer.Purpose;
 import org.tallystick.contract.accounts.AccountsContract;
-import org.tallystick.internal.state.StateReads;
+import org.tallystick.internal.execution.state.StateReads;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Transaction;
 

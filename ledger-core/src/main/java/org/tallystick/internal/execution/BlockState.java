@@ -12,12 +12,12 @@ import org.tallystick.api.LedgerState.StateEntry;
 import org.tallystick.codec.ConfigCodec;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.registry.Versions;
-import org.tallystick.internal.codec.EncodedReceipts;
-import org.tallystick.internal.codec.EncodedTransaction;
-import org.tallystick.internal.merkle.MerkleFrontier;
-import org.tallystick.internal.state.HashedKey;
-import org.tallystick.internal.state.StateReads;
-import org.tallystick.internal.trie.StateTree;
+import org.tallystick.internal.common.codec.EncodedReceipts;
+import org.tallystick.internal.common.codec.EncodedTransaction;
+import org.tallystick.internal.common.merkle.MerkleFrontier;
+import org.tallystick.internal.execution.state.HashedKey;
+import org.tallystick.internal.execution.state.StateReads;
+import org.tallystick.internal.execution.trie.StateTree;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -124,7 +124,7 @@ public final class BlockState implements StateReads {
 
     /** Returns a block's leaf hash in the history tree (RFC 6962). */
     public static Hash historyLeaf(Hash blockHash) {
-        return org.tallystick.internal.merkle.MerkleTree.leafHash(blockHash.toBytes());
+        return org.tallystick.internal.common.merkle.MerkleTree.leafHash(blockHash.toBytes());
     }
 
     @Override

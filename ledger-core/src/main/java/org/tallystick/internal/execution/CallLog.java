@@ -2,7 +2,7 @@ package org.tallystick.internal.execution;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.tallystick.internal.text.CallLimit;
+import org.tallystick.internal.common.text.CallLimit;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.NestedCall;
 import org.tallystick.model.Receipt;

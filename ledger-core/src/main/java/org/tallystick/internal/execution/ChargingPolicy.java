@@ -1,7 +1,7 @@
 package org.tallystick.internal.execution;
 
 import java.util.Optional;
-import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.common.codec.EncodedTransaction;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 

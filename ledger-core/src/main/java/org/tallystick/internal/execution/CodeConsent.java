@@ -3,7 +3,7 @@ package org.tallystick.internal.execution;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.contract.registry.Versions.ActiveVersion;
-import org.tallystick.internal.state.StateReads;
+import org.tallystick.internal.execution.state.StateReads;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Hash;

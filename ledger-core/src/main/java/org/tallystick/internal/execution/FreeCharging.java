@@ -1,7 +1,7 @@
 package org.tallystick.internal.execution;
 
 import org.tallystick.internal.code.check.Charge;
-import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.common.codec.EncodedTransaction;
 
 /** The {@link ChargingPolicy} of a ledger without fees or quotas. Stateless. */
 public final class FreeCharging implements ChargingPolicy {

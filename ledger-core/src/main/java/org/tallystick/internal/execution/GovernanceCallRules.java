@@ -6,8 +6,8 @@ import org.tallystick.contract.Payer;
 import org.tallystick.contract.Payer.Purpose;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
-import org.tallystick.internal.governance.Invitation;
-import org.tallystick.internal.state.StateReads;
+import org.tallystick.internal.execution.governance.Invitation;
+import org.tallystick.internal.execution.state.StateReads;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Transaction;
 

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.StateKeys;
-import org.tallystick.internal.contract.ProtocolRule;
-import org.tallystick.internal.state.HashedKey;
-import org.tallystick.internal.state.StateKey;
-import org.tallystick.internal.state.StateReads;
+import org.tallystick.internal.common.contract.ProtocolRule;
+import org.tallystick.internal.execution.state.HashedKey;
+import org.tallystick.internal.execution.state.StateKey;
+import org.tallystick.internal.execution.state.StateReads;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

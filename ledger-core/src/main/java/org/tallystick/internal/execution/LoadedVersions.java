@@ -10,7 +10,7 @@ import java.util.function.Function;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryState;
-import org.tallystick.internal.state.StateReads;
+import org.tallystick.internal.execution.state.StateReads;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractRef;

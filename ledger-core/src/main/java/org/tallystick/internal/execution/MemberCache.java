@@ -10,8 +10,8 @@ import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
 import org.tallystick.contract.members.QuotaState;
 import org.tallystick.internal.execution.PrivilegedSenders.Roster;
-import org.tallystick.internal.state.StateKey;
-import org.tallystick.internal.state.StateReads;
+import org.tallystick.internal.execution.state.StateKey;
+import org.tallystick.internal.execution.state.StateReads;
 import org.tallystick.model.AccountId;
 
 /**

@@ -1,7 +1,7 @@
 package org.tallystick.internal.execution;
 
 import java.util.Set;
-import org.tallystick.internal.state.HashedKey;
+import org.tallystick.internal.execution.state.HashedKey;
 import org.tallystick.model.Hash;
 
 /**

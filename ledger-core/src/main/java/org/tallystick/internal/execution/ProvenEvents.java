@@ -4,7 +4,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.tallystick.bridge.BridgeContract;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Proven;
-import org.tallystick.internal.schema.EventFormat;
+import org.tallystick.internal.common.schema.EventFormat;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

@@ -6,7 +6,7 @@ import org.tallystick.contract.Payer;
 import org.tallystick.contract.Payer.Purpose;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryState;
-import org.tallystick.internal.state.StateReads;
+import org.tallystick.internal.execution.state.StateReads;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Transaction;
 

@@ -1,11 +1,11 @@
 package org.tallystick.internal.execution;
 
 import java.util.List;
-import org.tallystick.internal.contract.ProtocolRule;
+import org.tallystick.internal.common.contract.ProtocolRule;
+import org.tallystick.internal.common.text.RevertTracer;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.internal.limiter.LogBuffer;
-import org.tallystick.internal.text.RevertTracer;
 import org.tallystick.model.Parameters;
 
 /**

@@ -5,9 +5,9 @@ import java.util.HashSet;
 import java.util.Set;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.codec.EncodedTransaction;
-import org.tallystick.internal.state.HashedKey;
-import org.tallystick.internal.state.StateKey;
+import org.tallystick.internal.common.codec.EncodedTransaction;
+import org.tallystick.internal.execution.state.HashedKey;
+import org.tallystick.internal.execution.state.StateKey;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Receipt;
 

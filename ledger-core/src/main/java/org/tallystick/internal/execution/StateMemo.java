@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.tallystick.contract.StateReader;
-import org.tallystick.internal.state.StateReads;
+import org.tallystick.internal.execution.state.StateReads;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 

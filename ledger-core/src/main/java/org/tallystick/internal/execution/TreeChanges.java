@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.state.HashedKey;
-import org.tallystick.internal.trie.StateTree;
+import org.tallystick.internal.execution.state.HashedKey;
+import org.tallystick.internal.execution.trie.StateTree;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.tallystick.internal.text.CallLimit;
+import org.tallystick.internal.common.text.CallLimit;
 import org.tallystick.model.Bytes;
 
 /**

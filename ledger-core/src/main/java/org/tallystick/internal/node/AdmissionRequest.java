@@ -13,8 +13,8 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersContract.OrganisationChoice;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.client.CallDeadline;
 import org.tallystick.internal.node.GatekeeperAccounts.Gatekeeper;
-import org.tallystick.internal.query.CallDeadline;
 import org.tallystick.model.AccountId;
 
 /** An account whose first writes wait for its admission. Only the active round uses its plain fields. */

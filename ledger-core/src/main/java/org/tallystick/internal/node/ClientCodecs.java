@@ -10,7 +10,7 @@ import org.tallystick.api.CallBatch;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.registry.RegistryContract;
-import org.tallystick.internal.contract.ReleaseRules;
+import org.tallystick.internal.common.contract.ReleaseRules;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.model.ContractId;

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.tallystick.api.StoreCorruption;
-import org.tallystick.internal.runtime.Completion;
+import org.tallystick.internal.common.runtime.Completion;
 import org.tallystick.support.ThrottledLogger;
 
 /** Notifies the application's listeners of store corruption, one change at a time. Thread-safe. */

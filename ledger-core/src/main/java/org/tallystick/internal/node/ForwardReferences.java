@@ -2,11 +2,11 @@ package org.tallystick.internal.node;
 
 import java.util.function.Consumer;
 import org.tallystick.api.Health.Finding;
-import org.tallystick.internal.diagnosis.HealthMonitor;
-import org.tallystick.internal.engine.ConsensusDriver;
-import org.tallystick.internal.engine.ForkDetector;
-import org.tallystick.internal.mempool.MempoolCoordinator;
-import org.tallystick.internal.sync.ChainSynchronizer;
+import org.tallystick.internal.node.engine.ConsensusDriver;
+import org.tallystick.internal.node.engine.ForkDetector;
+import org.tallystick.internal.node.health.HealthMonitor;
+import org.tallystick.internal.node.mempool.MempoolCoordinator;
+import org.tallystick.internal.node.sync.ChainSynchronizer;
 
 /**
  * The dependency cycles of a node: the calls from a component to one that is built after it. An assembly binds each target

@@ -15,7 +15,7 @@ import org.tallystick.api.Projection;
 import org.tallystick.api.Retention;
 import org.tallystick.api.StoreCorruption;
 import org.tallystick.codec.GenesisCodec;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.internal.common.runtime.SystemRuntime;
 import org.tallystick.model.LedgerException;
 import org.tallystick.spi.attachments.AttachmentLink;
 import org.tallystick.spi.attachments.AttachmentProvider;

@@ -2,7 +2,7 @@ package org.tallystick.internal.node;
 
 import java.util.Optional;
 import org.tallystick.api.Ledger;
-import org.tallystick.internal.lifecycle.LedgerServices;
+import org.tallystick.internal.node.lifecycle.LedgerServices;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.attachments.CustodianService;
 

@@ -1,12 +1,12 @@
 package org.tallystick.internal.node;
 
 import java.util.Optional;
-import org.tallystick.internal.engine.CompactReceiver;
-import org.tallystick.internal.engine.ConsensusDriver;
-import org.tallystick.internal.mempool.Mempool;
-import org.tallystick.internal.mempool.TransactionAdmission;
-import org.tallystick.internal.runtime.HeapBudget;
-import org.tallystick.internal.sync.ChainSynchronizer;
+import org.tallystick.internal.common.runtime.HeapBudget;
+import org.tallystick.internal.node.engine.CompactReceiver;
+import org.tallystick.internal.node.engine.ConsensusDriver;
+import org.tallystick.internal.node.mempool.Mempool;
+import org.tallystick.internal.node.mempool.TransactionAdmission;
+import org.tallystick.internal.node.sync.ChainSynchronizer;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.Parameters;
 import org.tallystick.support.ThrottledLogger;

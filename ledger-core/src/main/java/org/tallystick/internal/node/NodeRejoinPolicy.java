@@ -3,8 +3,8 @@ package org.tallystick.internal.node;
 import java.time.Duration;
 import java.util.Optional;
 import org.tallystick.api.DivergenceEvidence;
-import org.tallystick.internal.block.RejoinPolicy;
-import org.tallystick.internal.chain.DivergenceStore;
+import org.tallystick.internal.node.block.RejoinPolicy;
+import org.tallystick.internal.node.chain.DivergenceStore;
 import org.tallystick.model.ValidatorSet;
 
 /** Lets a node that cannot reproduce a certified block skip it with a snapshot, if its settings and its engine allow that. */

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.tallystick.api.LedgerBusyException;
-import org.tallystick.internal.runtime.NodeResumingException;
+import org.tallystick.internal.common.runtime.NodeResumingException;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 

@@ -6,10 +6,10 @@ import java.util.function.Consumer;
 import org.tallystick.api.Health;
 import org.tallystick.api.Health.Cause;
 import org.tallystick.api.Health.State;
-import org.tallystick.internal.diagnosis.NodeCondition;
-import org.tallystick.internal.health.Findings;
-import org.tallystick.internal.lifecycle.NodeLifecycle;
-import org.tallystick.internal.runtime.HeapMonitor;
+import org.tallystick.internal.common.runtime.HeapMonitor;
+import org.tallystick.internal.node.health.NodeCondition;
+import org.tallystick.internal.node.health.findings.Findings;
+import org.tallystick.internal.node.lifecycle.NodeLifecycle;
 
 /**
  * Stops a node whose heap is full, since any of its threads may have lost work. Its supervisor reopens it once the heap has room.

@@ -1,13 +1,13 @@
 package org.tallystick.internal.node;
 
-import org.tallystick.internal.diagnosis.HealthMonitor;
-import org.tallystick.internal.diagnosis.ReportExchange;
-import org.tallystick.internal.engine.CompactSender;
-import org.tallystick.internal.engine.ConsensusDriver;
-import org.tallystick.internal.engine.EvidencePool;
-import org.tallystick.internal.engine.ForkDetector;
 import org.tallystick.internal.execution.BlockState;
-import org.tallystick.internal.peers.PeerNetwork;
+import org.tallystick.internal.node.engine.CompactSender;
+import org.tallystick.internal.node.engine.ConsensusDriver;
+import org.tallystick.internal.node.engine.EvidencePool;
+import org.tallystick.internal.node.engine.ForkDetector;
+import org.tallystick.internal.node.health.HealthMonitor;
+import org.tallystick.internal.node.health.ReportExchange;
+import org.tallystick.internal.node.peers.PeerNetwork;
 import org.tallystick.model.NodeId;
 
 /** Builds the router of peer messages, and its remaining handlers: evidence, forks, compact blocks and health. */

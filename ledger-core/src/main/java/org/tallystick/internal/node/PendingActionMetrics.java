@@ -10,7 +10,7 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
-import org.tallystick.internal.contract.ActionTracker;
+import org.tallystick.internal.common.contract.ActionTracker;
 import org.tallystick.internal.execution.BlockState;
 
 /**

@@ -3,9 +3,9 @@ package org.tallystick.internal.node;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.tallystick.api.Projection;
-import org.tallystick.internal.chain.ConsumerCursors;
-import org.tallystick.internal.chain.FinalChain;
-import org.tallystick.internal.lifecycle.LedgerServices;
+import org.tallystick.internal.node.chain.ConsumerCursors;
+import org.tallystick.internal.node.chain.FinalChain;
+import org.tallystick.internal.node.lifecycle.LedgerServices;
 
 /** Keeps the consumer cursor of a ledger's projection, so that pruning spares the blocks that it has not read. Thread-safe. */
 final class ProjectionCursor {

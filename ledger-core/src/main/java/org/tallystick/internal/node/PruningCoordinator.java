@@ -8,7 +8,7 @@ import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.PruneResult;
 import org.tallystick.api.PruneResult.Obstacle;
 import org.tallystick.api.Retention;
-import org.tallystick.internal.repair.OfflinePruner;
+import org.tallystick.internal.node.repair.OfflinePruner;
 import org.tallystick.model.LedgerException;
 import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.storage.StorageException;

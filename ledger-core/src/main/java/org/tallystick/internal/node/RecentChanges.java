@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.tallystick.api.LedgerState.BlockChanges;
 import org.tallystick.api.LedgerState.StateEntry;
-import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.common.runtime.CacheSizes;
 import org.tallystick.internal.execution.BlockState;
-import org.tallystick.internal.runtime.CacheSizes;
+import org.tallystick.internal.node.chain.FinalChain;
 import org.tallystick.model.Bytes;
 
 /** In-memory buffer of the contract state changes of recent final blocks. Thread-safe. */

@@ -3,7 +3,7 @@ package org.tallystick.internal.node;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.tallystick.api.DivergenceEvidence.Summary;
-import org.tallystick.internal.health.Findings;
+import org.tallystick.internal.node.health.findings.Findings;
 import org.tallystick.support.Backoff;
 import org.tallystick.support.ThrottledLogger;
 

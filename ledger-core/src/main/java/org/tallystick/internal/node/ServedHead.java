@@ -2,8 +2,8 @@ package org.tallystick.internal.node;
 
 import java.util.Optional;
 import org.tallystick.api.BlockRef;
+import org.tallystick.internal.client.StoredHead;
 import org.tallystick.internal.execution.BlockState;
-import org.tallystick.internal.lifecycle.StoredHead;
 import org.tallystick.model.LedgerConfig;
 
 /** Keeps reads monotonic across a supervisor's nodes: a store that has replaced a corrupt one starts at the genesis. Thread-safe. */

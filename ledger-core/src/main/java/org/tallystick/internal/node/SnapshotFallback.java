@@ -1,7 +1,7 @@
 package org.tallystick.internal.node;
 
 import org.tallystick.internal.execution.BlockState;
-import org.tallystick.internal.sync.SyncLimits;
+import org.tallystick.internal.node.sync.SyncLimits;
 
 /**
  * Lets a node that is catching up avoid consenting to every historical contract version. If it meets code that it does not run and

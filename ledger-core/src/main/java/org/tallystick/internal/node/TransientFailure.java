@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.tallystick.api.Health.Finding;
 import org.tallystick.crypto.Signer;
-import org.tallystick.internal.health.Findings;
+import org.tallystick.internal.node.health.findings.Findings;
 import org.tallystick.model.PublicKey;
 
 /**

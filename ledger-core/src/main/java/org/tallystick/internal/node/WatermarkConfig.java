@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.tallystick.crypto.Identity;
-import org.tallystick.internal.crypto.KeyUsageLog;
+import org.tallystick.internal.common.crypto.KeyUsageLog;
 import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.storage.WatermarkStore;
 import org.tallystick.support.ThrottledLogger;

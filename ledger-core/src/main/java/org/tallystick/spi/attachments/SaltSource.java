@@ -3,7 +3,7 @@ package org.tallystick.spi.attachments;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.crypto.AesGcm;
+import org.tallystick.internal.common.crypto.AesGcm;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.support.Experimental;

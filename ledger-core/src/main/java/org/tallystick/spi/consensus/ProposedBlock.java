@@ -10,7 +10,7 @@ import org.tallystick.support.Experimental;
  *
  * @param header the header
  * @param hash the header's hash
- * @param body the encoded transactions, see {@code org.tallystick.internal.codec.BlockCodec}
+ * @param body the encoded transactions, see {@code org.tallystick.internal.common.codec.BlockCodec}
  */
 @Experimental
 public record ProposedBlock(BlockHeader header, Hash hash, Bytes body) {}

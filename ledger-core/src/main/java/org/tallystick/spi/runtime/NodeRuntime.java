@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.LongPredicate;
 import java.util.random.RandomGenerator;
-import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.common.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 import org.tallystick.support.Experimental;
 import org.tallystick.support.Scheduler;

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tallystick.contract.group.Group.Element;
 import org.tallystick.contract.group.Group.Scalar;
-import org.tallystick.internal.crypto.ed25519.Ed25519Equation;
-import org.tallystick.internal.crypto.ed25519.SignatureEquation;
+import org.tallystick.internal.common.crypto.ed25519.Ed25519Equation;
+import org.tallystick.internal.common.crypto.ed25519.SignatureEquation;
 import org.tallystick.model.Bytes;
 
 /** The prices are in receipts, so they never change; and they bound the processor time of a block. */

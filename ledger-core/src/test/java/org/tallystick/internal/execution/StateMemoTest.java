@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.tallystick.internal.state.HashedKey;
-import org.tallystick.internal.state.StateKey;
+import org.tallystick.internal.execution.state.HashedKey;
+import org.tallystick.internal.execution.state.StateKey;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 

@@ -10,8 +10,8 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contract.RecordContract;
+import org.tallystick.internal.common.schema.BuiltInVersions;
 import org.tallystick.internal.execution.BuiltInContracts;
-import org.tallystick.internal.schema.BuiltInVersions;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Parameters;
 

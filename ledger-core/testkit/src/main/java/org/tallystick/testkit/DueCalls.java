@@ -8,7 +8,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.batch.BatchContract.RunDue;
-import org.tallystick.internal.contract.DueQuery;
+import org.tallystick.internal.common.contract.DueQuery;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.model.Bytes;
 import org.tallystick.schema.decoder.SchemaDecoder;

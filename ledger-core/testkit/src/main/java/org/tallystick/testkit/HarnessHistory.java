@@ -11,10 +11,10 @@ import org.tallystick.api.AsOf;
 import org.tallystick.api.KeyChange;
 import org.tallystick.api.KeyChange.Origin;
 import org.tallystick.api.KeyHistory;
-import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.common.codec.EncodedTransaction;
 import org.tallystick.internal.execution.KeyWrite;
-import org.tallystick.internal.state.HashedKey;
-import org.tallystick.internal.state.StateKey;
+import org.tallystick.internal.execution.state.HashedKey;
+import org.tallystick.internal.execution.state.StateKey;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.RecordContract;
-import org.tallystick.internal.schema.SchemaEvolution;
+import org.tallystick.internal.common.schema.SchemaEvolution;
 import org.tallystick.schema.ContractSchema;
 
 /**

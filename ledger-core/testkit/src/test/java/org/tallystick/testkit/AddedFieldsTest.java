@@ -21,7 +21,7 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.Statement;
-import org.tallystick.internal.contract.DueQuery;
+import org.tallystick.internal.common.contract.DueQuery;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;

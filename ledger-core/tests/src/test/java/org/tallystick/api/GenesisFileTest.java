@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.internal.codec.GenesisJson;
+import org.tallystick.internal.common.codec.GenesisJson;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.LedgerException;
 import org.tallystick.testkit.Generators;

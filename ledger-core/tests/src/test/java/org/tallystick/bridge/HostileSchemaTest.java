@@ -13,7 +13,7 @@ import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.merkle.KeyProofs;
+import org.tallystick.internal.common.merkle.KeyProofs;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;

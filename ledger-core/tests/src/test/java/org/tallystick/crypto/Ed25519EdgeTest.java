@@ -14,7 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.ReferenceEd25519.Point;
-import org.tallystick.internal.crypto.Ed25519Rules;
+import org.tallystick.internal.common.crypto.Ed25519Rules;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;

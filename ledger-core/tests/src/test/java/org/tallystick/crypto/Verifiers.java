@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
-import org.tallystick.internal.crypto.Ed25519Rules;
+import org.tallystick.internal.common.crypto.Ed25519Rules;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.PublicKey;

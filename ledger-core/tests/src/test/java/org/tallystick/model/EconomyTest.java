@@ -15,7 +15,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.fees.FeesContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.internal.codec.GenesisJson;
+import org.tallystick.internal.common.codec.GenesisJson;
 import org.tallystick.model.Economy.FeeTerms;
 import org.tallystick.model.Economy.FirstBalance;
 import org.tallystick.testkit.CanonicalForm;

@@ -14,7 +14,7 @@ import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.ConfigCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.GenesisJson;
+import org.tallystick.internal.common.codec.GenesisJson;
 import org.tallystick.testkit.MockSigner;
 
 /** Voting power, and its encodings. */

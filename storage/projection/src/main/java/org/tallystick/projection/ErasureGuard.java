@@ -2,7 +2,7 @@ package org.tallystick.projection;
 
 import java.sql.SQLException;
 import java.util.List;
-import org.tallystick.internal.crypto.AesGcm;
+import org.tallystick.internal.common.crypto.AesGcm;
 import org.tallystick.model.Bytes;
 import org.tallystick.projection.DerivedRows.Reference;
 

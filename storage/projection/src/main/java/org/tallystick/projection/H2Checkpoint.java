@@ -17,7 +17,7 @@ import org.h2.mvstore.tx.Transaction;
 import org.h2.mvstore.tx.TransactionStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.internal.files.InputFiles;
+import org.tallystick.internal.common.files.InputFiles;
 import org.tallystick.model.SafeText;
 
 /**

@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.tallystick.api.Ledger;
-import org.tallystick.internal.lifecycle.StoredHead;
+import org.tallystick.internal.client.StoredHead;
 import org.tallystick.model.SafeText;
 import org.tallystick.projection.SqlPosition.Mark;
 import org.tallystick.support.ThrottledLogger;

@@ -25,7 +25,7 @@ import org.tallystick.api.Projection.Row;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.registry.Versions.ActiveVersion;
-import org.tallystick.internal.lifecycle.StoredHead;
+import org.tallystick.internal.client.StoredHead;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;

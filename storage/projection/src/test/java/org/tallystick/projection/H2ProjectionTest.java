@@ -29,7 +29,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.Erase;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.Pets;
 import org.tallystick.fixtures.Town;
-import org.tallystick.internal.health.Findings;
+import org.tallystick.internal.node.health.findings.Findings;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.store.InMemoryAttachments;

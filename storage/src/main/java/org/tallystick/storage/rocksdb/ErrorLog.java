@@ -1,7 +1,7 @@
 package org.tallystick.storage.rocksdb;
 
 import org.rocksdb.InfoLogLevel;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.internal.common.runtime.SystemRuntime;
 import org.tallystick.support.ThrottledLogger;
 
 /**

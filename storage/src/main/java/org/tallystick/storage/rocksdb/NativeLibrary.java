@@ -13,7 +13,7 @@ import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 import org.rocksdb.SstFileMetaData;
 import org.rocksdb.util.Environment;
-import org.tallystick.internal.lifecycle.HostLibrary;
+import org.tallystick.internal.common.runtime.HostLibrary;
 import org.tallystick.spi.storage.StorageException;
 
 /**

@@ -6,7 +6,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.nio.file.Path;
 import org.tallystick.codec.GenesisCodec;
-import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.node.chain.FinalChain;
 import org.tallystick.model.Genesis;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.testkit.node.ChainWorkload;

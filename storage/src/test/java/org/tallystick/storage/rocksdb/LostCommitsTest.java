@@ -22,7 +22,7 @@ import org.tallystick.api.StoreReport;
 import org.tallystick.api.bootstrap.LedgerStores;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.node.chain.FinalChain;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;

@@ -29,7 +29,7 @@ import org.tallystick.api.Projection;
 import org.tallystick.api.PruneResult;
 import org.tallystick.api.Retention;
 import org.tallystick.api.bootstrap.LedgerStores;
-import org.tallystick.internal.repair.OfflinePruner;
+import org.tallystick.internal.node.repair.OfflinePruner;
 import org.tallystick.support.AtomicFiles;
 
 /** Prunes the store of a real node on request, running and stopped. {@link SmallDiskTest} does it on a full disk. */

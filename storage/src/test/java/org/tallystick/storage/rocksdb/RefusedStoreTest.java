@@ -26,7 +26,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 import org.tallystick.codec.GenesisCodec;
-import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.node.chain.FinalChain;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.ColumnFamily;

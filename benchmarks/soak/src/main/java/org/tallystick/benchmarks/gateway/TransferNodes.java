@@ -38,7 +38,7 @@ import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.Signer;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.gateway.AccessToken;
-import org.tallystick.internal.schema.ValueJson;
+import org.tallystick.internal.common.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;

@@ -16,7 +16,7 @@ import org.tallystick.attachments.internal.ChunkSource;
 import org.tallystick.attachments.internal.KeyRing;
 import org.tallystick.attachments.internal.SealedFiles;
 import org.tallystick.contract.PersonalCodec;
-import org.tallystick.internal.crypto.AesGcm;
+import org.tallystick.internal.common.crypto.AesGcm;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;

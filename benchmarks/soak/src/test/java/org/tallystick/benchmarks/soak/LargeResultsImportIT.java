@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.sync.wire.SyncResponse;
+import org.tallystick.internal.node.sync.wire.SyncResponse;
 import org.tallystick.model.Bytes;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.p2p.NettyTransport;

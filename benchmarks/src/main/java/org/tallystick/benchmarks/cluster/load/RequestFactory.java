@@ -10,7 +10,7 @@ import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Query;
-import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.common.codec.EncodedTransaction;
 import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Transaction;

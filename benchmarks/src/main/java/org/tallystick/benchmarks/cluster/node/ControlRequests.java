@@ -19,7 +19,7 @@ import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.staking.StakingRecords.Overview;
 import org.tallystick.contract.staking.StakingRecords.Summary;
-import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.common.codec.EncodedTransaction;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.model.SignedTransaction;
 

@@ -101,12 +101,12 @@ final class EngineMutants {
                     new Edit(BFT + "Certifier.java", "if (core.isVoting() && !durable.isEmpty()) {", "if (false) {")),
             Mutant.of(
                     "journal not written",
-                    new Edit(CORE + "internal/engine/DurableEffectQueue.java", "journal.append(entries);", "")),
+                    new Edit(CORE + "internal/node/engine/DurableEffectQueue.java", "journal.append(entries);", "")),
             Mutant.of(
                     "votes sent before they are on disk",
-                    new Edit(CORE + "internal/engine/DurableEffectQueue.java", "persist(batch);", ""),
+                    new Edit(CORE + "internal/node/engine/DurableEffectQueue.java", "persist(batch);", ""),
                     new Edit(
-                            CORE + "internal/engine/DurableEffectQueue.java",
+                            CORE + "internal/node/engine/DurableEffectQueue.java",
                             "effectHandler.accept(effect); } } }",
                             "effectHandler.accept(effect); } } persist(batch); }")),
             Mutant.of(
@@ -117,7 +117,7 @@ final class EngineMutants {
                             "new Effect.Discard(position(view))")),
             Mutant.of(
                     "signing watermark not written",
-                    new Edit(CORE + "internal/engine/DurableEffectQueue.java", "watermark.accept(signed);", "")),
+                    new Edit(CORE + "internal/node/engine/DurableEffectQueue.java", "watermark.accept(signed);", "")),
             Mutant.of("own votes forgotten in a restart", new Edit(BFT + "Recovery.java", "slot.setOwn(vote);", "")),
             Mutant.of(
                     "views begin anew in a restart",
@@ -212,7 +212,7 @@ final class EngineMutants {
             Mutant.of(
                     "a barrier shares a round that has begun",
                     new Edit(
-                            CORE + "internal/engine/ReadBarriers.java",
+                            CORE + "internal/node/engine/ReadBarriers.java",
                             "if (next == null) {",
                             "if (running != null) { return running.result(); } if (next == null) {")),
             Mutant.of(

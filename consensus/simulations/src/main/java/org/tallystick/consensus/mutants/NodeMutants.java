@@ -12,25 +12,25 @@ final class NodeMutants {
             Mutant.of(
                     "one peer's height stops block sync",
                     new Edit(
-                            CORE + "internal/sync/SnapshotSynchronizer.java",
+                            CORE + "internal/node/sync/SnapshotSynchronizer.java",
                             "(now.isJoin && dependencies.limits().lacksVersion())",
                             "now.isJoin"),
                     new Edit(
-                            CORE + "internal/sync/SnapshotDownloader.java",
+                            CORE + "internal/node/sync/SnapshotDownloader.java",
                             "Math.max(trust.trusted().height() + 1, port.minHeight())",
                             "trust.trusted().height() + 1"),
-                    new Edit(CORE + "internal/sync/SnapshotDownloader.java", "|| isStalled()", "")),
+                    new Edit(CORE + "internal/node/sync/SnapshotDownloader.java", "|| isStalled()", "")),
             Mutant.of(
                     "a snapshot deletes the blocks below it",
                     new Edit(
-                            CORE + "internal/chain/SnapshotInstaller.java",
+                            CORE + "internal/node/chain/SnapshotInstaller.java",
                             "removeState(); for",
                             "removeState(); for (ColumnFamily column : List.of(ColumnFamily.BODIES, ColumnFamily.RECEIPTS))"
                                     + " { Backup.removeIf(store, column, (key, value) -> Columns.toHeight(key) > 0); } for")),
             Mutant.of(
                     "a snapshot deletes the key history",
                     new Edit(
-                            CORE + "internal/chain/SnapshotInstaller.java",
+                            CORE + "internal/node/chain/SnapshotInstaller.java",
                             "removeState(); for",
                             "removeState(); if (oldHead > 0) { KeyHistoryStore.clear(store); } for")));
 
@@ -38,41 +38,41 @@ final class NodeMutants {
             Mutant.of(
                     "receipts before the block is on disk",
                     new Edit(
-                            CORE + "internal/block/BlockCommitter.java",
+                            CORE + "internal/node/block/BlockCommitter.java",
                             "return new Step(",
                             "target.receipts().forEach(coordinator::complete); return new Step("),
                     new Edit(
-                            CORE + "internal/mempool/MempoolCoordinator.java",
+                            CORE + "internal/node/mempool/MempoolCoordinator.java",
                             "private final PendingSubmissions submissions;",
                             "private final PendingSubmissions submissions; public void complete(org.tallystick.model.Receipt receipt)"
                                     + " { submissions.complete(receipt); }")),
             Mutant.of(
                     "head and block committed one after the other",
                     new Edit(
-                            CORE + "internal/chain/FinalChain.java",
+                            CORE + "internal/node/chain/FinalChain.java",
                             "putHead(batch, target.height(), target.history());",
                             "store.commit(batch); WriteBatch second = new WriteBatch(); putHead(second, target.height(), target.history());"),
                     new Edit(
-                            CORE + "internal/chain/FinalChain.java",
+                            CORE + "internal/node/chain/FinalChain.java",
                             "store.commit(batch); tree.committed();",
                             "store.commit(second); tree.committed();")),
             Mutant.of(
                     "bulk data resent by timer",
                     new Edit(
-                            CORE + "internal/mempool/BroadcastPacer.java",
+                            CORE + "internal/node/mempool/BroadcastPacer.java",
                             "if (!isPolling && hasCapacity()) { send(transaction);",
                             "if (true) { broadcast.accept(transaction);"),
                     new Edit(
-                            CORE + "internal/mempool/TransactionBroadcaster.java",
+                            CORE + "internal/node/mempool/TransactionBroadcaster.java",
                             "peerNetwork.reannounce(",
                             "peerNetwork.push("),
                     new Edit(
-                            CORE + "internal/engine/CompactSender.java",
+                            CORE + "internal/node/engine/CompactSender.java",
                             "return range.isPresent() &&",
                             "return false &&")),
             Mutant.of(
                     "state not stored with its block",
-                    new Edit(CORE + "internal/chain/FinalChain.java", "changes.put(batch, rows);", "")),
+                    new Edit(CORE + "internal/node/chain/FinalChain.java", "changes.put(batch, rows);", "")),
             Mutant.of(
                     "sequence numbers used twice",
                     new Edit(
@@ -87,11 +87,11 @@ final class NodeMutants {
                             "if (succeeded) { block.state().put(lane, AccountValidator.encodeSequence(body.sequence() + 1)); }")),
             Mutant.of(
                     "final transactions stay in the pool",
-                    new Edit(CORE + "internal/mempool/Mempool.java", "useSequence(lane, transaction, dropped);", "")),
+                    new Edit(CORE + "internal/node/mempool/Mempool.java", "useSequence(lane, transaction, dropped);", "")),
             Mutant.of(
                     "signatures of transactions not checked",
                     new Edit(
-                            CORE + "internal/mempool/TransactionValidator.java",
+                            CORE + "internal/node/mempool/TransactionValidator.java",
                             "valid[i] &= verdicts[next++];",
                             "next++;")),
             Mutant.of(
@@ -102,7 +102,7 @@ final class NodeMutants {
                             "if (false) {")),
             Mutant.of(
                     "failed executions not compared",
-                    new Edit(CORE + "internal/block/DisputeResolver.java", "header.transactionCount() == 0", "true")),
+                    new Edit(CORE + "internal/node/block/DisputeResolver.java", "header.transactionCount() == 0", "true")),
             Mutant.of(
                     "no execution deadline",
                     new Edit(CORE + "internal/execution/CallWatchdog.java", "timer::elapse", "nanos -> false")),

@@ -50,11 +50,11 @@ final class StakeMutants {
                             ".size();")),
             Mutant.of(
                     "fork not reported",
-                    new Edit(CORE + "internal/engine/ForkDetector.java", "if (config.isEmpty() ||", "if (true ||")),
+                    new Edit(CORE + "internal/node/engine/ForkDetector.java", "if (config.isEmpty() ||", "if (true ||")),
             Mutant.of(
                     "certificates not shown after a fork",
                     new Edit(
-                            CORE + "internal/engine/ForkInquiry.java",
+                            CORE + "internal/node/engine/ForkInquiry.java",
                             "if (tryCountRequest(peer) && requests.heldBy(peer) == 1) {",
                             "if (false) {")));
 

@@ -13,8 +13,8 @@ import org.tallystick.anchor.witness.WitnessTrust.Finding;
 import org.tallystick.anchor.witness.WitnessTrust.Unchecked;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.merkle.MerkleProofs;
-import org.tallystick.internal.merkle.MerkleTree;
+import org.tallystick.internal.common.merkle.MerkleProofs;
+import org.tallystick.internal.common.merkle.MerkleTree;
 import org.tallystick.model.Hash;
 
 /**

@@ -28,7 +28,7 @@ import org.tallystick.contract.Reason;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.QuotaRecords.QuotaOf;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
-import org.tallystick.internal.http.BoundedHttp;
+import org.tallystick.internal.common.http.BoundedHttp;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.runtime.NodeRuntime;

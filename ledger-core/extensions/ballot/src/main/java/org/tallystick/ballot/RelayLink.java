@@ -22,7 +22,7 @@ import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Query;
-import org.tallystick.internal.http.BoundedHttp;
+import org.tallystick.internal.common.http.BoundedHttp;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;

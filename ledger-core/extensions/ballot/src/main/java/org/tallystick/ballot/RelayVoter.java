@@ -20,7 +20,7 @@ import org.tallystick.ballot.internal.record.BallotEncryptor;
 import org.tallystick.ballot.internal.record.LedgerRecord;
 import org.tallystick.ballot.internal.relay.VoterCodes;
 import org.tallystick.contract.group.Group;
-import org.tallystick.internal.lifecycle.HostLibrary;
+import org.tallystick.internal.common.runtime.HostLibrary;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;

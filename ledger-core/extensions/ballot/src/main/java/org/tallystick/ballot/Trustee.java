@@ -14,8 +14,8 @@ import org.tallystick.ballot.contract.Poll;
 import org.tallystick.ballot.contract.TrusteeRecords;
 import org.tallystick.ballot.internal.trustee.NodeTrusteeLedger;
 import org.tallystick.ballot.internal.trustee.TrusteeScheduler;
-import org.tallystick.internal.lifecycle.HostLibrary;
-import org.tallystick.internal.runtime.ServiceThreads;
+import org.tallystick.internal.common.runtime.HostLibrary;
+import org.tallystick.internal.common.runtime.ServiceThreads;
 import org.tallystick.model.LedgerException;
 
 /**

@@ -17,7 +17,7 @@ import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordBinder;
-import org.tallystick.internal.schema.ValueJson;
+import org.tallystick.internal.common.schema.ValueJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Contract;
-import org.tallystick.internal.schema.ValueJson;
+import org.tallystick.internal.common.schema.ValueJson;
 
 /**
  * A module for Jackson 2 that reads and writes the ledger's types in the JSON forms of the HTTP gateway. Thread-safe.

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Contract;
-import org.tallystick.internal.schema.ValueJson;
+import org.tallystick.internal.common.schema.ValueJson;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;

@@ -16,7 +16,7 @@ import org.tallystick.api.Subscription;
 import org.tallystick.client.DecodedEvent;
 import org.tallystick.client.RemoteLedger;
 import org.tallystick.contract.store.KeyValueContract;
-import org.tallystick.internal.schema.ValueJson;
+import org.tallystick.internal.common.schema.ValueJson;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.schema.RecordType;

@@ -10,7 +10,7 @@ import org.apache.kafka.connect.source.SourceRecord;
 import org.tallystick.api.Subscription;
 import org.tallystick.client.RemoteLedger;
 import org.tallystick.contract.store.LogEntry;
-import org.tallystick.internal.schema.ValueJson;
+import org.tallystick.internal.common.schema.ValueJson;
 
 /**
  * The entries of a log. They are read from the state, so they need no heartbeats. An offset identifies the last published entry,

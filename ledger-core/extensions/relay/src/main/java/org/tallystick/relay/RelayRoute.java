@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.tallystick.bridge.BridgeContract;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contract.Proven;
-import org.tallystick.internal.schema.EventFormat;
+import org.tallystick.internal.common.schema.EventFormat;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;

@@ -16,7 +16,7 @@ import javax.net.ssl.SSLSocketFactory;
 import org.tallystick.codec.JsonNode;
 import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.crypto.TrustAnchors;
+import org.tallystick.internal.common.crypto.TrustAnchors;
 import org.tallystick.model.Bytes;
 import org.tallystick.support.TimedExchange;
 

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.fuzz.FuzzCase;
 import org.tallystick.fuzz.SampleLedger;
-import org.tallystick.internal.codec.EvidenceCodec;
+import org.tallystick.internal.common.codec.EvidenceCodec;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Evidence;
 import org.tallystick.model.Genesis;

@@ -29,7 +29,7 @@ import org.tallystick.contract.staking.StakingContract;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.LogContract;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.internal.query.CallDefaults;
+import org.tallystick.internal.client.CallDefaults;
 import org.tallystick.model.Hash;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.FieldType;

@@ -37,7 +37,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.batch.BatchContract;
-import org.tallystick.internal.text.CallLimit;
+import org.tallystick.internal.common.text.CallLimit;
 import org.tallystick.model.AccountId;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;

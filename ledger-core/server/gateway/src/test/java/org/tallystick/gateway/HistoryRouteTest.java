@@ -44,7 +44,7 @@ import org.tallystick.fixtures.MorePets;
 import org.tallystick.fixtures.Pets;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.bootstrap.HttpGateway;
-import org.tallystick.internal.schema.JsonValueReader;
+import org.tallystick.internal.common.schema.JsonValueReader;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.http.HttpRequest;
 import org.junit.jupiter.api.Test;
 import org.tallystick.fixtures.Town;
-import org.tallystick.internal.remote.PositionToken;
+import org.tallystick.internal.client.remote.PositionToken;
 import org.tallystick.model.Hash;
 import tools.jackson.databind.JsonNode;
 

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.gateway.bootstrap.HttpPort;
-import org.tallystick.internal.schema.ValueJson;
+import org.tallystick.internal.common.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.p2p.PeerPort;

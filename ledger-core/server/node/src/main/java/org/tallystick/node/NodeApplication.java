@@ -17,7 +17,7 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.bootstrap.HttpGateway;
-import org.tallystick.internal.crypto.TrustAnchors;
+import org.tallystick.internal.common.crypto.TrustAnchors;
 import org.tallystick.model.Genesis;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.support.Experimental;

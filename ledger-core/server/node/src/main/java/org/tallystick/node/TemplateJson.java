@@ -10,7 +10,7 @@ import java.util.Set;
 import org.tallystick.codec.JsonNode;
 import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.GenesisJson;
+import org.tallystick.internal.common.codec.GenesisJson;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.LedgerTemplate.Member;

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.internal.common.runtime.SystemRuntime;
 import org.tallystick.model.SafeText;
 import org.tallystick.node.internal.JoiningNode;
 import org.tallystick.node.internal.ReadinessAnnouncer;

@@ -30,7 +30,7 @@ import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.attachments.AttachmentRecords.CustodianTasksOf;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.governance.GovernanceContract;
-import org.tallystick.internal.sync.SyncLimits;
+import org.tallystick.internal.node.sync.SyncLimits;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.support.AtomicFiles;

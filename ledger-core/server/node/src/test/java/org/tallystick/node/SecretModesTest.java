@@ -22,7 +22,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.KeyFile;
-import org.tallystick.internal.crypto.RandomPassphrases;
+import org.tallystick.internal.common.crypto.RandomPassphrases;
 import org.tallystick.support.OwnerOnlyFile;
 
 /** Key files and passphrase files follow the same rules for their modes. */

@@ -11,7 +11,7 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.ContractRefs;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.Contract;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.internal.common.runtime.SystemRuntime;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;

@@ -11,7 +11,7 @@ import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Contract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.common.crypto.JdkProvider;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.testkit.node.NoTransport;
 import org.tallystick.testkit.store.InMemoryAttachments;

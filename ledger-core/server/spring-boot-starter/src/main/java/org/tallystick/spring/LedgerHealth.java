@@ -9,7 +9,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
-import org.tallystick.internal.lifecycle.StoredHead;
+import org.tallystick.internal.client.StoredHead;
 import org.tallystick.node.NodeHost;
 
 /** The health indicators {@code ledger}, {@code ledgerLiveness} and {@code tenants}, whose interface has moved in Spring Boot 4. */

@@ -22,7 +22,7 @@ import org.springframework.util.ClassUtils;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerClient;
 import org.tallystick.api.Metrics;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.internal.common.runtime.SystemRuntime;
 import org.tallystick.node.SettingException;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.support.TaskWarnings;

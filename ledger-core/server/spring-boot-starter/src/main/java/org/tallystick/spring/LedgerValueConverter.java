@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.core.convert.converter.GenericConverter;
-import org.tallystick.internal.schema.ValueJson;
+import org.tallystick.internal.common.schema.ValueJson;
 import org.tallystick.model.Bytes;
 
 /** Converts the ledger's value types to and from the text of a path variable, request parameter or header. */

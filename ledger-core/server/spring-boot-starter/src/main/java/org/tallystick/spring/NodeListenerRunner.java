@@ -11,7 +11,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
-import org.tallystick.internal.lifecycle.StoredHead;
+import org.tallystick.internal.client.StoredHead;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Receipt;

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.springframework.modulith.events.core.EventPublicationRepository;
 import org.springframework.modulith.events.core.PublicationTargetIdentifier;
 import org.springframework.modulith.events.core.TargetEventPublication;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.internal.common.runtime.SystemRuntime;
 
 /**
  * The outbox's calls among Modulith's event publications: one row with an {@link OutboxEntry}, or several with an

@@ -15,7 +15,7 @@ import org.tallystick.internal.code.check.AllowList.Condition;
 import org.tallystick.internal.code.check.AllowList.Listed;
 import org.tallystick.internal.code.check.AllowList.Member;
 import org.tallystick.internal.code.check.AllowList.Trait;
-import org.tallystick.internal.schema.SinceProtocol;
+import org.tallystick.internal.common.schema.SinceProtocol;
 
 /**
  * The rule-based part of the allow list: the library's data types, which contracts use to call and query built-in contracts, and

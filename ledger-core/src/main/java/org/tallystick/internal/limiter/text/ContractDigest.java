@@ -3,7 +3,7 @@ package org.tallystick.internal.limiter.text;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
-import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.common.crypto.JdkProvider;
 import org.tallystick.model.SafeText;
 
 /** Takes the place of {@link MessageDigest}, with fixed algorithms that the host's providers cannot change. Not thread-safe. */

@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
+import org.tallystick.internal.common.text.CallLimit;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.limiter.text.CharClass.Case;
 import org.tallystick.internal.limiter.text.RegexProgram.Fragment;
 import org.tallystick.internal.limiter.text.RegexProgram.Operation;
-import org.tallystick.internal.text.CallLimit;
 import org.tallystick.model.SafeText;
 
 /**

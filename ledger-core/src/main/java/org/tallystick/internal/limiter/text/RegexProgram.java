@@ -3,8 +3,8 @@ package org.tallystick.internal.limiter.text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.tallystick.internal.common.text.CallLimit;
 import org.tallystick.internal.limiter.ExecutionLimiter;
-import org.tallystick.internal.text.CallLimit;
 
 /**
  * The instructions of a regular expression, which a {@link RegexSearch} runs. A counted repetition is written out, so that the

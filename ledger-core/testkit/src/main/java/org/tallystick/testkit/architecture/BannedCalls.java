@@ -17,12 +17,12 @@ import java.util.function.Predicate;
  */
 final class BannedCalls extends ArchCondition<JavaClass> {
     private static final String NEW = "<init>";
-    private static final List<String> CRYPTO = List.of("org.tallystick.crypto", "org.tallystick.internal.crypto");
+    private static final List<String> CRYPTO = List.of("org.tallystick.crypto", "org.tallystick.internal.common.crypto");
     private static final Set<String> PLUGIN_LOADERS =
             Set.of("org.tallystick.internal.node.AttachmentModule", "org.tallystick.consensus.registry.EngineRegistry");
     private static final Predicate<JavaClass> NOWHERE = type -> false;
     private static final Predicate<JavaClass> SYSTEM_RUNTIME =
-            type -> outermost(type).getName().startsWith("org.tallystick.internal.runtime.System");
+            type -> outermost(type).getName().startsWith("org.tallystick.internal.common.runtime.System");
     private static final Predicate<JavaClass> SECRETS =
             SYSTEM_RUNTIME.or(type -> CRYPTO.contains(type.getPackageName()));
 
@@ -39,7 +39,7 @@ final class BannedCalls extends ArchCondition<JavaClass> {
     private static final String LOADING = "take plug-ins from the builder";
 
     private static final String PROVIDER =
-            "name the provider, usually one of org.tallystick.internal.crypto.JdkProvider";
+            "name the provider, usually one of org.tallystick.internal.common.crypto.JdkProvider";
 
     private static final List<Ban> BANS = List.of(
             ban("java.lang.System", "exit").instead(EXIT),
@@ -60,7 +60,7 @@ final class BannedCalls extends ArchCondition<JavaClass> {
             ban("java.util.Date", NEW).taking().in(SYSTEM_RUNTIME).instead(CLOCK),
             ban("java.util.Calendar", "getInstance").instead(CLOCK),
             ban("java.security.SecureRandom", NEW, "getInstance", "getInstanceStrong")
-                    .in(type -> type.getName().equals("org.tallystick.internal.crypto.JdkProvider"))
+                    .in(type -> type.getName().equals("org.tallystick.internal.common.crypto.JdkProvider"))
                     .instead(RANDOMNESS),
             ban("java.security.", "getInstance").taking("java.lang.String").instead(PROVIDER),
             ban("javax.crypto.", "getInstance").taking("java.lang.String").instead(PROVIDER),

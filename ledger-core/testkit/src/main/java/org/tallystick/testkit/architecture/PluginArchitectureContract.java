@@ -12,13 +12,13 @@ import org.junit.jupiter.api.Test;
 public abstract class PluginArchitectureContract extends ArchitectureContract {
     /** The internal packages that the core shares with the project's other modules. They contain no node components. */
     private static final String[] SHARED_HELPERS = {
-        "org.tallystick.internal.codec",
-        "org.tallystick.internal.contract",
-        "org.tallystick.internal.crypto",
-        "org.tallystick.internal.files",
-        "org.tallystick.internal.merkle",
-        "org.tallystick.internal.runtime",
-        "org.tallystick.internal.schema"
+        "org.tallystick.internal.common.codec",
+        "org.tallystick.internal.common.contract",
+        "org.tallystick.internal.common.crypto",
+        "org.tallystick.internal.common.files",
+        "org.tallystick.internal.common.merkle",
+        "org.tallystick.internal.common.runtime",
+        "org.tallystick.internal.common.schema"
     };
 
     private static final String SHARED_CLASSES = ".*\\.lifecycle\\.(HostLibrary(\\$Gap)?|StoredHead)";

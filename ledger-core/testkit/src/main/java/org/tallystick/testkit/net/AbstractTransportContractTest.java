@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.internal.common.runtime.SystemRuntime;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.runtime.NodeRuntime;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.tallystick.api.Retention;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.EvidenceCodec;
+import org.tallystick.internal.common.codec.EvidenceCodec;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Evidence;

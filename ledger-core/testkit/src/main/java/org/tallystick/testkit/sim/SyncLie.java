@@ -2,8 +2,8 @@ package org.tallystick.testkit.sim;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.Optional;
-import org.tallystick.internal.sync.wire.Status;
-import org.tallystick.internal.sync.wire.SyncResponse;
+import org.tallystick.internal.node.sync.wire.Status;
+import org.tallystick.internal.node.sync.wire.SyncResponse;
 import org.tallystick.spi.transport.MessageKind;
 
 /** How a peer misleads syncing nodes with well-formed messages. It overstates its height, but its snapshot offers are true. */

@@ -39,7 +39,7 @@ import org.tallystick.contract.approvals.DeviceRecords.NotConfirmed;
 import org.tallystick.contract.approvals.DeviceRecords.Vouch;
 import org.tallystick.contract.approvals.DeviceRecords.VouchFor;
 import org.tallystick.contract.approvals.DeviceRecords.WithdrawDevice;
-import org.tallystick.internal.contract.ActionTracker;
+import org.tallystick.internal.common.contract.ActionTracker;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.ContractTestHarness;

@@ -41,7 +41,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.contract.attachments.AttachmentRecords.TooSoon;
 import org.tallystick.contract.attachments.AttachmentRecords.WrongWord;
 import org.tallystick.contract.members.MembersContract;
-import org.tallystick.internal.contract.ActionTracker;
+import org.tallystick.internal.common.contract.ActionTracker;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;

@@ -28,7 +28,7 @@ import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.contract.token.TokenContract.Transfer;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.internal.codec.ReceiptCodec;
+import org.tallystick.internal.common.codec.ReceiptCodec;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;

@@ -15,7 +15,7 @@ import org.tallystick.contract.staking.StakingRecords.ExtendRound;
 import org.tallystick.contract.staking.StakingRecords.OpenRound;
 import org.tallystick.contract.staking.StakingRecords.Report;
 import org.tallystick.contract.staking.StakingRecords.Standing;
-import org.tallystick.internal.codec.EvidenceCodec;
+import org.tallystick.internal.common.codec.EvidenceCodec;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.StakingTerms;

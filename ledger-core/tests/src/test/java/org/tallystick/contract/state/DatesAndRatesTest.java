@@ -27,7 +27,7 @@ import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.code.check.CodeCheck;
-import org.tallystick.internal.codec.GenesisJson;
+import org.tallystick.internal.common.codec.GenesisJson;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Decimal;
 import org.tallystick.model.Genesis;

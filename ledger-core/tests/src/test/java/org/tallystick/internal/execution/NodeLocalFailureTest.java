@@ -7,7 +7,7 @@ import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.Contract;
 import org.tallystick.crypto.SignatureVerifier;
-import org.tallystick.internal.state.StateReads;
+import org.tallystick.internal.execution.state.StateReads;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;

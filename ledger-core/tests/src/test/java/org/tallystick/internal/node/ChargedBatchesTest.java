@@ -29,7 +29,7 @@ import org.tallystick.contract.members.QuotaRecords.Quota;
 import org.tallystick.contract.members.QuotaRecords.SetQuota;
 import org.tallystick.contract.store.LogContract;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.internal.mempool.MempoolLimits;
+import org.tallystick.internal.node.mempool.MempoolLimits;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Economy;
 import org.tallystick.support.internal.Throwables;

@@ -40,7 +40,7 @@ import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.code.CodePackager;
-import org.tallystick.internal.codec.GenesisJson;
+import org.tallystick.internal.common.codec.GenesisJson;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;

@@ -56,7 +56,7 @@ import org.tallystick.contract.registry.RegistryContract.UploadsOf;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.state.SchemaHistory;
+import org.tallystick.internal.execution.state.SchemaHistory;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.api.QueryResult;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.internal.common.runtime.SystemRuntime;
 import org.tallystick.samples.TextIdioms;
 import org.tallystick.spi.runtime.NodeRuntime;
 

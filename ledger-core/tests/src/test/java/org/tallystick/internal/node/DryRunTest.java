@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.Rejection.Reason;
-import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.internal.node.SharedLedger.Shelf;
+import org.tallystick.internal.node.mempool.MempoolLimits;
 import org.tallystick.model.SignedTransaction;
 
 @Timeout(120)

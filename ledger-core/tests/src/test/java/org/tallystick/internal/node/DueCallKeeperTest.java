@@ -26,7 +26,7 @@ import org.tallystick.contract.StateMap;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.QuotaRecords;
-import org.tallystick.internal.mempool.MempoolLimits;
+import org.tallystick.internal.node.mempool.MempoolLimits;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Retention;
-import org.tallystick.internal.engine.CompactSender;
+import org.tallystick.internal.node.engine.CompactSender;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.crypto.KeyUsageLog;
+import org.tallystick.internal.common.crypto.KeyUsageLog;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.storage.SigningPosition;

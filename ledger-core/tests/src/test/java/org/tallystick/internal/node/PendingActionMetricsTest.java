@@ -11,7 +11,7 @@ import org.tallystick.api.Metrics;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
-import org.tallystick.internal.mempool.MempoolLimits;
+import org.tallystick.internal.node.mempool.MempoolLimits;
 
 @Timeout(120)
 class PendingActionMetricsTest {

@@ -18,7 +18,7 @@ import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.accounts.AccountsContract.Keys;
 import org.tallystick.contract.accounts.AccountsContract.StopRecovery;
-import org.tallystick.internal.mempool.MempoolLimits;
+import org.tallystick.internal.node.mempool.MempoolLimits;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.testkit.MockSigner;

@@ -27,7 +27,7 @@ import org.tallystick.contract.members.QuotaRecords.QuotaOf;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.execution.BuiltInContracts;
-import org.tallystick.internal.mempool.MempoolLimits;
+import org.tallystick.internal.node.mempool.MempoolLimits;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Governance;

@@ -23,8 +23,8 @@ import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.contract.members.QuotaRecords.SetAccountQuota;
 import org.tallystick.contract.members.QuotaRecords.SetDefaultQuota;
 import org.tallystick.contract.registry.Release;
-import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.internal.node.SharedLedger.Shelf;
+import org.tallystick.internal.node.mempool.MempoolLimits;
 import org.tallystick.model.Outcome;
 
 /** Quotas limit organisations against each other, so from protocol 3 they do not limit a sole one. */

@@ -31,7 +31,7 @@ import org.tallystick.contract.CallContext;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.internal.mempool.MempoolLimits;
+import org.tallystick.internal.node.mempool.MempoolLimits;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Health.Finding;
 import org.tallystick.crypto.Signer;
-import org.tallystick.internal.health.Findings;
+import org.tallystick.internal.node.health.findings.Findings;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
 import org.tallystick.testkit.MockSigner;

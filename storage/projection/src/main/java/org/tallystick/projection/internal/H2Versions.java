@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.tallystick.internal.lifecycle.HostLibrary;
+import org.tallystick.internal.common.runtime.HostLibrary;
 import org.tallystick.model.LedgerException;
 
 /**

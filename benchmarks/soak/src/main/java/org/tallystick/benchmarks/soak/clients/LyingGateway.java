@@ -29,7 +29,7 @@ import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
-import org.tallystick.internal.remote.WireCodec;
+import org.tallystick.internal.client.remote.WireCodec;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;

@@ -27,7 +27,7 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.bootstrap.HttpGateway;
-import org.tallystick.internal.schema.ValueJson;
+import org.tallystick.internal.common.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.SignedTransaction;

@@ -10,7 +10,7 @@ import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.members.QuotaRecords;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
-import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.common.codec.EncodedTransaction;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.merkle.MerkleTree;
+import org.tallystick.internal.common.merkle.MerkleTree;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 

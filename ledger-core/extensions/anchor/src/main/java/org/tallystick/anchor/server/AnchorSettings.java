@@ -17,7 +17,7 @@ import org.tallystick.api.LedgerService;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SecretAccess;
 import org.tallystick.crypto.Signer;
-import org.tallystick.internal.files.InputFiles;
+import org.tallystick.internal.common.files.InputFiles;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Duration;
-import org.tallystick.internal.http.BoundedHttp;
+import org.tallystick.internal.common.http.BoundedHttp;
 
 /** Sends POST requests to a potentially malicious witness, within the limits of {@link BoundedHttp}. */
 final class HttpEndpoint implements Endpoint {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.merkle.MerkleTree;
+import org.tallystick.internal.common.merkle.MerkleTree;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;

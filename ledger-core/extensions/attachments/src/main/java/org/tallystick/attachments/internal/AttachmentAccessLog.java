@@ -34,7 +34,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.attachments.AttachmentRecords.LogRoot;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contract.attachments.AttachmentsContract;
-import org.tallystick.internal.merkle.MerkleTree;
+import org.tallystick.internal.common.merkle.MerkleTree;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;

@@ -21,7 +21,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.crypto.Signer;
-import org.tallystick.internal.runtime.Completion;
+import org.tallystick.internal.common.runtime.Completion;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.crypto.AesGcm;
+import org.tallystick.internal.common.crypto.AesGcm;
 import org.tallystick.spi.storage.AttachmentStore;
 import org.tallystick.spi.storage.KeyVault;
 

@@ -6,7 +6,7 @@ import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;
-import org.tallystick.internal.runtime.NodeResumingException;
+import org.tallystick.internal.common.runtime.NodeResumingException;
 import org.tallystick.model.SafeText;
 import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.Backoff;

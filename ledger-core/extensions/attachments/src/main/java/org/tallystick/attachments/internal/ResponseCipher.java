@@ -11,7 +11,7 @@ import org.bouncycastle.crypto.params.ECPublicKeyParameters;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.crypto.AesGcm;
+import org.tallystick.internal.common.crypto.AesGcm;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

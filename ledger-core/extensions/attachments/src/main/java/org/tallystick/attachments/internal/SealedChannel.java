@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.runtime.TransferTimeout;
+import org.tallystick.internal.common.runtime.TransferTimeout;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;

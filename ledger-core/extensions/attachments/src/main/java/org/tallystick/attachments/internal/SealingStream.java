@@ -3,7 +3,7 @@ package org.tallystick.attachments.internal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import org.tallystick.internal.crypto.AesGcm;
+import org.tallystick.internal.common.crypto.AesGcm;
 
 /** Output stream that encrypts in chunks, with the chunk number as associated data. Not thread-safe. */
 final class SealingStream extends OutputStream {

@@ -29,7 +29,7 @@ import org.tallystick.gateway.internal.http.LedgerAddresses;
 import org.tallystick.gateway.internal.http.PrivatePort;
 import org.tallystick.gateway.internal.http.RunningGateway;
 import org.tallystick.gateway.spi.RouteProvider;
-import org.tallystick.internal.remote.WebOrigins;
+import org.tallystick.internal.client.remote.WebOrigins;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;

@@ -18,10 +18,10 @@ import org.tallystick.gateway.internal.http.LedgerAddresses;
 import org.tallystick.gateway.internal.http.PortSettings;
 import org.tallystick.gateway.internal.http.SharedPort;
 import org.tallystick.gateway.internal.http.TrustedProxies;
-import org.tallystick.internal.lifecycle.HostLibrary;
-import org.tallystick.internal.remote.WebOrigins;
-import org.tallystick.internal.runtime.DedicatedThread;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.internal.client.remote.WebOrigins;
+import org.tallystick.internal.common.runtime.DedicatedThread;
+import org.tallystick.internal.common.runtime.HostLibrary;
+import org.tallystick.internal.common.runtime.SystemRuntime;
 import org.tallystick.model.LedgerException;
 import org.tallystick.support.Experimental;
 

@@ -15,7 +15,7 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.internal.runtime.ServiceFutures;
+import org.tallystick.internal.common.runtime.ServiceFutures;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Hash;
 

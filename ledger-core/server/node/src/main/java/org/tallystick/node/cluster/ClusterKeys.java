@@ -2,8 +2,8 @@ package org.tallystick.node.cluster;
 
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.crypto.JdkProvider;
-import org.tallystick.internal.crypto.RandomPassphrases;
+import org.tallystick.internal.common.crypto.JdkProvider;
+import org.tallystick.internal.common.crypto.RandomPassphrases;
 import org.tallystick.model.Bytes;
 import org.tallystick.node.internal.setup.TestNetworkWriter;
 

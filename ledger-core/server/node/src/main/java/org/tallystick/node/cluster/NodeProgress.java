@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
-import org.tallystick.internal.lifecycle.StoredHead;
+import org.tallystick.internal.client.StoredHead;
 
 /**
  * A node's sync progress. A node in a child JVM reports it to its parent as a line of text.

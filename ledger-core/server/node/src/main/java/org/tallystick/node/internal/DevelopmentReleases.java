@@ -14,7 +14,7 @@ import org.tallystick.contract.Contract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.internal.code.VersionRewriter;
-import org.tallystick.internal.runtime.ServiceFutures;
+import org.tallystick.internal.common.runtime.ServiceFutures;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Governance;
 import org.tallystick.model.LedgerException;

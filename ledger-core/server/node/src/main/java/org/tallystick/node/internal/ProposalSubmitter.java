@@ -17,7 +17,7 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.contract.governance.Proposal;
-import org.tallystick.internal.runtime.ServiceFutures;
+import org.tallystick.internal.common.runtime.ServiceFutures;
 import org.tallystick.model.Hash;
 
 /**

@@ -3,7 +3,7 @@ package org.tallystick.node.internal;
 import java.time.Duration;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.internal.common.runtime.SystemRuntime;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.Backoff;

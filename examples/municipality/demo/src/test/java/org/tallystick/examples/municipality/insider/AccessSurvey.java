@@ -23,7 +23,7 @@ import org.tallystick.examples.municipality.care.CarePart;
 import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.insider.GatewayProbe.ProbeResponse;
 import org.tallystick.examples.municipality.lookups.LookupsPart.MyLookups;
-import org.tallystick.internal.remote.WireCodec;
+import org.tallystick.internal.client.remote.WireCodec;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;

@@ -9,7 +9,7 @@ import org.tallystick.anchor.contract.Anchors;
 import org.tallystick.anchor.contract.Anchors.Anchor;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.contract.access.AccessContract;
-import org.tallystick.internal.runtime.ServiceTask;
+import org.tallystick.internal.common.runtime.ServiceTask;
 import org.tallystick.model.Amount;
 import org.tallystick.support.WallClockDelay;
 

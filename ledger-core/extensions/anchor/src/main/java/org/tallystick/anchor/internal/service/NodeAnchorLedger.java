@@ -1,6 +1,6 @@
 package org.tallystick.anchor.internal.service;
 
-import static org.tallystick.internal.runtime.ServiceFutures.await;
+import static org.tallystick.internal.common.runtime.ServiceFutures.await;
 
 import java.time.Instant;
 import org.tallystick.anchor.contract.Anchors;
@@ -9,7 +9,7 @@ import org.tallystick.api.ChainCursor;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Query;
-import org.tallystick.internal.lifecycle.StoredHead;
+import org.tallystick.internal.client.StoredHead;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.tallystick.anchor.contract.Anchors;
 import org.tallystick.anchor.witness.Witness;
 import org.tallystick.anchor.witness.Witness.Progress;
-import org.tallystick.internal.runtime.ServiceTask;
+import org.tallystick.internal.common.runtime.ServiceTask;
 import org.tallystick.model.Bytes;
 import org.tallystick.support.WallClockDelay;
 

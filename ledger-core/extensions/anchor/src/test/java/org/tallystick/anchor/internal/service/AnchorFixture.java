@@ -16,7 +16,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Query;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.runtime.ServiceTask;
+import org.tallystick.internal.common.runtime.ServiceTask;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;

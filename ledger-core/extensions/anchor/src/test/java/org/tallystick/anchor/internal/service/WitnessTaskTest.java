@@ -27,7 +27,7 @@ import org.tallystick.anchor.witness.Witness.Progress;
 import org.tallystick.anchor.witness.WitnessTrust;
 import org.tallystick.api.Metrics;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.runtime.ServiceTask;
+import org.tallystick.internal.common.runtime.ServiceTask;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

@@ -22,7 +22,7 @@ import org.tallystick.contract.Deposit.DepositTerms;
 import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.crypto.Signer;
-import org.tallystick.internal.contract.CopiesLeftException;
+import org.tallystick.internal.common.contract.CopiesLeftException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;

@@ -12,7 +12,7 @@ import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
-import org.tallystick.internal.runtime.NodeResumingException;
+import org.tallystick.internal.common.runtime.NodeResumingException;
 import org.tallystick.model.Hash;
 
 class RecurringTaskTest {

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.api.LedgerAttachments;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.PersonalCodec.Part;
-import org.tallystick.internal.crypto.AesGcm;
+import org.tallystick.internal.common.crypto.AesGcm;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.attachments.SaltSource;

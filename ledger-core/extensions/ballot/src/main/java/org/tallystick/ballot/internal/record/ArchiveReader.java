@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.tallystick.ballot.contract.model.PollFault;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.files.InputFiles;
+import org.tallystick.internal.common.files.InputFiles;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

@@ -14,7 +14,7 @@ import org.tallystick.ballot.contract.model.Question;
 import org.tallystick.ballot.internal.secret.SecretPoint;
 import org.tallystick.ballot.internal.secret.SecretScalar;
 import org.tallystick.contract.group.Group;
-import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.common.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 
 /**

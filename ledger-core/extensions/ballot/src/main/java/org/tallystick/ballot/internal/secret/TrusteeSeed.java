@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.bouncycastle.util.Arrays;
 import org.tallystick.crypto.SecretAccess;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.common.crypto.JdkProvider;
 
 /** A trustee's only secret for one key generation attempt: 22 Base58 characters. Immutable. */
 public final class TrusteeSeed {

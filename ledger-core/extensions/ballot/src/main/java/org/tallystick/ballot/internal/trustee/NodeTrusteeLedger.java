@@ -1,6 +1,6 @@
 package org.tallystick.ballot.internal.trustee;
 
-import static org.tallystick.internal.runtime.ServiceFutures.await;
+import static org.tallystick.internal.common.runtime.ServiceFutures.await;
 
 import java.time.Instant;
 import java.util.HashSet;

@@ -27,7 +27,7 @@ import org.tallystick.ballot.contract.internal.Election;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.group.Group;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.runtime.ServiceTask;
+import org.tallystick.internal.common.runtime.ServiceTask;
 import org.tallystick.model.LedgerException;
 
 /**

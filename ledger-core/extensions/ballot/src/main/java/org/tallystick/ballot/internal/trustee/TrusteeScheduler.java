@@ -13,7 +13,7 @@ import org.tallystick.ballot.contract.Poll;
 import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.Head;
 import org.tallystick.ballot.contract.PollRecords.Unfinished;
-import org.tallystick.internal.runtime.ServiceTask;
+import org.tallystick.internal.common.runtime.ServiceTask;
 
 /**
  * Runs one step for each poll that is unfinished or has a leftover seed. A failing poll does not block the others.

@@ -17,7 +17,7 @@ import org.tallystick.contract.fees.FeesContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.contract.token.TokenContract.Asset;
-import org.tallystick.internal.schema.Units;
+import org.tallystick.internal.common.schema.Units;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 

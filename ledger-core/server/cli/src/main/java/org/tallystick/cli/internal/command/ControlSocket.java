@@ -38,7 +38,7 @@ import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.codec.JsonNode;
 import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.ContractCodeCodec;
+import org.tallystick.internal.common.codec.ContractCodeCodec;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.node.NodeSettings;

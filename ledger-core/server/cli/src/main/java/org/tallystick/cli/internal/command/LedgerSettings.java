@@ -15,7 +15,7 @@ import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.internal.code.LoadedCode;
-import org.tallystick.internal.schema.ValueJson;
+import org.tallystick.internal.common.schema.ValueJson;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Hash;
 

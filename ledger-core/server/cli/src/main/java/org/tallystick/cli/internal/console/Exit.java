@@ -30,7 +30,7 @@ import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.KeyFileException;
-import org.tallystick.internal.lifecycle.HostEnvironment;
+import org.tallystick.internal.node.lifecycle.HostEnvironment;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Outcome;

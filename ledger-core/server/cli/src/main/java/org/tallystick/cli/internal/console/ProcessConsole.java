@@ -19,7 +19,7 @@ import org.slf4j.event.Level;
 import org.tallystick.cli.internal.log.ConsoleLog;
 import org.tallystick.cli.internal.log.LogFormat;
 import org.tallystick.cli.internal.log.LogLevels;
-import org.tallystick.internal.runtime.HeapMonitor;
+import org.tallystick.internal.common.runtime.HeapMonitor;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingException;
 import org.tallystick.node.SettingsFile;

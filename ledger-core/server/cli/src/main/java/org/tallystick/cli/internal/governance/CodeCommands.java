@@ -21,7 +21,7 @@ import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.cli.internal.console.Reply;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.internal.code.LoadedCode;
-import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.common.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Hash;

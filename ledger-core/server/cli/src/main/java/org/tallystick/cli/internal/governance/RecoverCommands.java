@@ -29,7 +29,7 @@ import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.ConfigChanges;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.Signer;
-import org.tallystick.internal.files.InputFiles;
+import org.tallystick.internal.common.files.InputFiles;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;

@@ -8,7 +8,7 @@ import java.util.List;
 import org.tallystick.cli.internal.console.CallerFiles;
 import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.contract.store.Content;
-import org.tallystick.internal.files.InputFiles;
+import org.tallystick.internal.common.files.InputFiles;
 import org.tallystick.model.Bytes;
 import picocli.CommandLine.Option;
 

@@ -8,7 +8,7 @@ import java.util.List;
 import org.tallystick.cli.internal.console.Arguments;
 import org.tallystick.cli.internal.console.CallerFiles;
 import org.tallystick.cli.internal.console.Exit;
-import org.tallystick.internal.files.InputFiles;
+import org.tallystick.internal.common.files.InputFiles;
 
 /**
  * Expands the call arguments {@code @FILE} and {@code @-} to the lines of a file or of standard input. This keeps personal data

@@ -20,7 +20,7 @@ import org.tallystick.cli.internal.command.ValuePrinter;
 import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.cli.internal.console.Reply;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.schema.ValueJson;
+import org.tallystick.internal.common.schema.ValueJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.schema.ContractSchema.Table;
 import org.tallystick.schema.FieldType;

@@ -16,7 +16,7 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.store.StoreRecords;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.common.crypto.JdkProvider;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;

@@ -21,7 +21,7 @@ import org.tallystick.codec.JsonNode;
 import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.store.StoreRecords;
-import org.tallystick.internal.files.InputFiles;
+import org.tallystick.internal.common.files.InputFiles;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

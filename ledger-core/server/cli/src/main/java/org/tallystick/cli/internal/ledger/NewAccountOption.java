@@ -10,7 +10,7 @@ import org.tallystick.cli.internal.command.AccountNames;
 import org.tallystick.cli.internal.command.RunningNode;
 import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.cli.internal.ledger.ContractCommands.ParsedOperation;
-import org.tallystick.internal.schema.AccountFields;
+import org.tallystick.internal.common.schema.AccountFields;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.schema.RecordType;

@@ -18,7 +18,7 @@ import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.PersonalCodec.Part;
 import org.tallystick.crypto.Signer;
-import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.common.crypto.JdkProvider;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 import org.tallystick.support.AtomicFiles;

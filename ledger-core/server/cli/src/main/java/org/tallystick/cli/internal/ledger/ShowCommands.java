@@ -20,7 +20,7 @@ import org.tallystick.cli.internal.command.ValuePrinter;
 import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.cli.internal.console.Ids;
 import org.tallystick.cli.internal.console.Reply;
-import org.tallystick.internal.schema.ValueJson;
+import org.tallystick.internal.common.schema.ValueJson;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Receipt;

@@ -21,7 +21,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.batch.BatchContract.Part;
-import org.tallystick.internal.schema.ValueJson;
+import org.tallystick.internal.common.schema.ValueJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.NestedCall;

@@ -13,7 +13,7 @@ import org.tallystick.codec.JsonNode;
 import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.codec.GenesisJson;
+import org.tallystick.internal.common.codec.GenesisJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Validator;

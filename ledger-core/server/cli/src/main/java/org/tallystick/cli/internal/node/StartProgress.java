@@ -7,7 +7,7 @@ import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
 import org.tallystick.api.Projection;
-import org.tallystick.internal.lifecycle.StoredHead;
+import org.tallystick.internal.client.StoredHead;
 
 /**
  * Logs startup progress until calls can become final and the SQL projection has caught up. It is registered as a service ahead

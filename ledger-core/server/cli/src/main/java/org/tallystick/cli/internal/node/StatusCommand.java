@@ -19,7 +19,7 @@ import org.tallystick.cli.internal.command.RunningNode;
 import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.cli.internal.console.Reply;
 import org.tallystick.cli.internal.governance.VersionReport;
-import org.tallystick.internal.health.ApprovalThresholds;
+import org.tallystick.internal.node.health.findings.ApprovalThresholds;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.SafeText;

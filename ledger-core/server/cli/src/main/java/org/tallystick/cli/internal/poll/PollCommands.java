@@ -31,7 +31,7 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.registry.Versions;
-import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.common.crypto.JdkProvider;
 import org.tallystick.model.ContractId;
 import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine;

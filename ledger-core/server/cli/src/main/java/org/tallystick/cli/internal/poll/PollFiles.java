@@ -25,7 +25,7 @@ import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.codec.JsonNode;
 import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.files.InputFiles;
+import org.tallystick.internal.common.files.InputFiles;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 

@@ -19,7 +19,7 @@ import org.tallystick.cli.internal.command.Local;
 import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.cli.internal.console.Reply;
 import org.tallystick.cli.internal.proof.CheckProofCommand;
-import org.tallystick.internal.files.InputFiles;
+import org.tallystick.internal.common.files.InputFiles;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;

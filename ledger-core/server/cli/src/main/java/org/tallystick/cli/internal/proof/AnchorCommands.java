@@ -19,7 +19,7 @@ import org.tallystick.cli.internal.console.AtomicFileWriter;
 import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.cli.internal.console.Reply;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.files.InputFiles;
+import org.tallystick.internal.common.files.InputFiles;
 import org.tallystick.model.Bytes;
 import org.tallystick.proof.Proof;
 import picocli.CommandLine.Command;

@@ -26,7 +26,7 @@ import org.tallystick.cli.internal.console.AtomicFileWriter;
 import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.files.InputFiles;
+import org.tallystick.internal.common.files.InputFiles;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;

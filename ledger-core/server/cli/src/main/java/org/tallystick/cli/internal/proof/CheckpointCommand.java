@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import org.tallystick.cli.internal.command.Remote;
 import org.tallystick.cli.internal.command.RunningNode;
 import org.tallystick.cli.internal.console.Reply;
-import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.common.crypto.JdkProvider;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine.Command;

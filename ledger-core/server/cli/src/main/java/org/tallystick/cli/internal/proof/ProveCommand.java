@@ -19,7 +19,7 @@ import org.tallystick.cli.internal.console.Ids;
 import org.tallystick.cli.internal.console.Reply;
 import org.tallystick.cli.internal.ledger.ContractCommands;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.common.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.proof.Proof;

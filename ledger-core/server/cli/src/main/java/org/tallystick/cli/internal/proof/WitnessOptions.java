@@ -15,7 +15,7 @@ import org.tallystick.anchor.SignedNote.VerifierKey;
 import org.tallystick.anchor.witness.WitnessTrust;
 import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.files.InputFiles;
+import org.tallystick.internal.common.files.InputFiles;
 import org.tallystick.proof.VerificationResult.Verified;
 import picocli.CommandLine.Option;
 

@@ -9,7 +9,7 @@ import org.tallystick.api.Health.Cause;
 import org.tallystick.api.Health.Finding;
 import org.tallystick.api.Metrics.Connection;
 import org.tallystick.api.Metrics.ValidatorStatus;
-import org.tallystick.internal.health.Findings;
+import org.tallystick.internal.node.health.findings.Findings;
 import org.tallystick.model.NodeId;
 
 class HealthPrinterTest {

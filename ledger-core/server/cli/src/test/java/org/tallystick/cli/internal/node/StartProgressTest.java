@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Health;
 import org.tallystick.api.Projection;
-import org.tallystick.internal.health.Findings;
+import org.tallystick.internal.node.health.findings.Findings;
 
 class StartProgressTest {
     private final List<String> lines = new ArrayList<>();

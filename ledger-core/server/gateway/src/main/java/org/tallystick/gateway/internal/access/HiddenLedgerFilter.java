@@ -19,7 +19,7 @@ import org.tallystick.gateway.internal.shares.FairWorker;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.JobQueue;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
-import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.common.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.runtime.NodeRuntime;

@@ -14,7 +14,7 @@ import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.ProblemType;
 import org.tallystick.gateway.internal.routes.ApplicationRoute;
 import org.tallystick.gateway.internal.routes.RouteGroup;
-import org.tallystick.internal.remote.WebOrigins;
+import org.tallystick.internal.client.remote.WebOrigins;
 
 /** The CORS and content security policies: which origins may call the gateway, and which its pages may call. Immutable. */
 final class CorsPolicy {

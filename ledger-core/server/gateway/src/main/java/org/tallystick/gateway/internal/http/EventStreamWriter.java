@@ -14,7 +14,7 @@ import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.routes.EventFeed;
 import org.tallystick.gateway.internal.routes.EventFeed.StreamChunk;
 import org.tallystick.gateway.internal.shares.GatewayCapacity;
-import org.tallystick.internal.remote.WireCodec;
+import org.tallystick.internal.client.remote.WireCodec;
 
 /**
  * Writes one event stream with backpressure. It requests a chunk from the {@link EventFeed} only after the socket has accepted

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.routes.ApplicationRoute;
-import org.tallystick.internal.crypto.JdkProvider;
-import org.tallystick.internal.remote.WebOrigins;
+import org.tallystick.internal.client.remote.WebOrigins;
+import org.tallystick.internal.common.crypto.JdkProvider;
 
 /**
  * The addresses under which clients reach a gateway.

@@ -36,7 +36,7 @@ import org.tallystick.gateway.internal.response.RequestParts;
 import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.shares.GatewayCapacity;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
-import org.tallystick.internal.remote.WebOrigins;
+import org.tallystick.internal.client.remote.WebOrigins;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.SafeText;
 

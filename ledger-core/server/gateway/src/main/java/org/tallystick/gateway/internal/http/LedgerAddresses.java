@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.tallystick.gateway.internal.response.HttpProblem;
-import org.tallystick.internal.remote.WebOrigins;
+import org.tallystick.internal.client.remote.WebOrigins;
 
 /**
  * Extracts a ledger name from a request's path or subdomain. It does not know which ledgers exist, so it cannot reveal that.

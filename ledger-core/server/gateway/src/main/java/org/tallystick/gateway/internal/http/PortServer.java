@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.tallystick.api.Metrics.Series;
 import org.tallystick.gateway.internal.shares.GatewayCapacity;
-import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.internal.common.runtime.SystemRuntime;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.TransportException;
 import org.tallystick.support.TaskWarnings;

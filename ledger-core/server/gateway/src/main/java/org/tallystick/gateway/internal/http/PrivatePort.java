@@ -8,7 +8,7 @@ import org.tallystick.api.Metrics.Series;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.gateway.internal.routes.StaticFiles;
 import org.tallystick.gateway.internal.shares.CacheShares;
-import org.tallystick.internal.remote.WebOrigins;
+import org.tallystick.internal.client.remote.WebOrigins;
 import org.tallystick.spi.transport.TransportException;
 import org.tallystick.support.ThrottledLogger;
 

@@ -22,7 +22,7 @@ import org.tallystick.gateway.WebApplication;
 import org.tallystick.gateway.internal.routes.PortRoutes;
 import org.tallystick.gateway.internal.routes.StaticFiles;
 import org.tallystick.gateway.internal.shares.CacheShares;
-import org.tallystick.internal.remote.WebOrigins;
+import org.tallystick.internal.client.remote.WebOrigins;
 import org.tallystick.model.LedgerException;
 import org.tallystick.spi.transport.TransportException;
 import org.tallystick.support.BackgroundTask;

@@ -16,8 +16,8 @@ import org.tallystick.gateway.internal.response.GatewayReply;
 import org.tallystick.gateway.internal.response.GatewayResponse;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.shares.GatewayCapacity;
-import org.tallystick.internal.remote.SharedRequestCodec;
-import org.tallystick.internal.remote.SharedRequestCodec.PartResponse;
+import org.tallystick.internal.client.remote.SharedRequestCodec;
+import org.tallystick.internal.client.remote.SharedRequestCodec.PartResponse;
 
 /**
  * Writes the response to each part of a shared request when it is ready. Until then a part holds a connection slot, and unsent

@@ -3,8 +3,8 @@ package org.tallystick.gateway.internal.openapi;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.tallystick.internal.codec.TimeFields;
-import org.tallystick.internal.schema.ValueJson;
+import org.tallystick.internal.common.codec.TimeFields;
+import org.tallystick.internal.common.schema.ValueJson;
 import org.tallystick.schema.FieldType;
 
 /** Builds JSON Schemas (draft 2020-12) as plain maps. */

@@ -10,7 +10,7 @@ import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.routes.RouteAccess;
 import org.tallystick.gateway.internal.routes.RouteWorker;
-import org.tallystick.internal.remote.WebOrigins;
+import org.tallystick.internal.client.remote.WebOrigins;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.decoder.SchemaDecoder;
 

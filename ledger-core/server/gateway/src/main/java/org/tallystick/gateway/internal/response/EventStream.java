@@ -3,7 +3,7 @@ package org.tallystick.gateway.internal.response;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.tallystick.internal.remote.SubjectFilter;
+import org.tallystick.internal.client.remote.SubjectFilter;
 
 /**
  * A client's subscription to server-sent events.

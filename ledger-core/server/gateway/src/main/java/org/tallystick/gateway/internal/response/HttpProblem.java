@@ -21,7 +21,7 @@ import org.tallystick.gateway.WebApplication;
 import org.tallystick.gateway.internal.response.Documents.NamedRecord;
 import org.tallystick.gateway.internal.response.Documents.Problem;
 import org.tallystick.gateway.spi.RouteException;
-import org.tallystick.internal.mempool.Refusals;
+import org.tallystick.internal.client.Refusals;
 
 /**
  * An error response, sent as {@code application/problem+json} (RFC 9457). The message is the human-readable detail. Most are

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
-import org.tallystick.internal.query.FeePolicy;
+import org.tallystick.internal.client.FeePolicy;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Fee;
 

@@ -14,7 +14,7 @@ import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.FairWorker;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
-import org.tallystick.internal.lifecycle.StoredHead;
+import org.tallystick.internal.client.StoredHead;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**

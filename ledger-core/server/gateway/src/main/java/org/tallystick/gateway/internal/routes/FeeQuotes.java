@@ -13,7 +13,7 @@ import org.tallystick.gateway.internal.response.Documents.FeeChoice;
 import org.tallystick.gateway.internal.response.Documents.QuoteAnswer;
 import org.tallystick.gateway.internal.response.Documents.QuoteRequest;
 import org.tallystick.gateway.internal.response.HttpProblem;
-import org.tallystick.internal.schema.JsonValueReader;
+import org.tallystick.internal.common.schema.JsonValueReader;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Amount;

@@ -3,7 +3,7 @@ package org.tallystick.gateway.internal.routes;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.QuotaRecords.QuotaOf;
-import org.tallystick.internal.quota.QuotaCharge;
+import org.tallystick.internal.node.quota.QuotaCharge;
 import org.tallystick.model.AccountId;
 
 /** Reads lanes from a node's final state, on the calling thread. */

@@ -26,7 +26,7 @@ import org.tallystick.gateway.internal.response.GatewayResponse;
 import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.response.MediaTypes;
 import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
-import org.tallystick.internal.codec.GenesisJson;
+import org.tallystick.internal.common.codec.GenesisJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.NodeId;

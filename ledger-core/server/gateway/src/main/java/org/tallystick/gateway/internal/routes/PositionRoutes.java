@@ -13,8 +13,8 @@ import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.response.MediaTypes;
 import org.tallystick.gateway.internal.response.ProblemType;
 import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
-import org.tallystick.internal.remote.PositionToken;
-import org.tallystick.internal.remote.WireCodec;
+import org.tallystick.internal.client.remote.PositionToken;
+import org.tallystick.internal.client.remote.WireCodec;
 import org.tallystick.support.internal.Throwables;
 
 /**

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.tallystick.api.Ledger;
 import org.tallystick.gateway.spi.RouteProvider;
-import org.tallystick.internal.remote.WebOrigins;
+import org.tallystick.internal.client.remote.WebOrigins;
 
 /**
  * The validated declarations of a {@link RouteProvider}.

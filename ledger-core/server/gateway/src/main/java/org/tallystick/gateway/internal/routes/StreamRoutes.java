@@ -18,7 +18,7 @@ import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.MediaTypes;
 import org.tallystick.gateway.internal.response.ProblemType;
 import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
-import org.tallystick.internal.remote.SubjectFilter;
+import org.tallystick.internal.client.remote.SubjectFilter;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.schema.ContractSchema;

@@ -7,7 +7,7 @@ import java.util.function.BiPredicate;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.gateway.internal.access.TransactionFilter;
 import org.tallystick.gateway.internal.response.Documents.TransactionDocument;
-import org.tallystick.internal.codec.ReceiptCodec;
+import org.tallystick.internal.common.codec.ReceiptCodec;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.Transaction;
 

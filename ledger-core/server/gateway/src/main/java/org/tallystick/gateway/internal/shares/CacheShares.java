@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
-import org.tallystick.internal.runtime.CacheSizes;
-import org.tallystick.internal.runtime.HeapBudget;
+import org.tallystick.internal.common.runtime.CacheSizes;
+import org.tallystick.internal.common.runtime.HeapBudget;
 import org.tallystick.support.CapacityPool;
 
 /**

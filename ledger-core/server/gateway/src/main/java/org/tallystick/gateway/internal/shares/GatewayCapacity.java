@@ -13,7 +13,7 @@ import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
-import org.tallystick.internal.runtime.HeapBudget;
+import org.tallystick.internal.common.runtime.HeapBudget;
 
 /**
  * Capacity accounting for a port's connections, streams and memory, each in a {@link GatewayResourcePool}. Each ledger is

@@ -23,7 +23,7 @@ import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
-import org.tallystick.internal.contract.CopiesLeftException;
+import org.tallystick.internal.common.contract.CopiesLeftException;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /** The cost of a failed deposit to its payer. The custodians are stubbed; {@code GatewayDepositTest} uses real ones. */

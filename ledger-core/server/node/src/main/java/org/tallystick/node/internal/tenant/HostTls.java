@@ -18,8 +18,8 @@ import javax.net.ssl.X509TrustManager;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SecretAccess;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.crypto.JdkProvider;
-import org.tallystick.internal.crypto.SelfSignedCertificate;
+import org.tallystick.internal.common.crypto.JdkProvider;
+import org.tallystick.internal.common.crypto.SelfSignedCertificate;
 import org.tallystick.model.PublicKey;
 
 /**

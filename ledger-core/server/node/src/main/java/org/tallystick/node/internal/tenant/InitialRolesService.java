@@ -26,7 +26,7 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.access.AccessContract.Grant;
 import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.contract.governance.Proposal;
-import org.tallystick.internal.files.InputFiles;
+import org.tallystick.internal.common.files.InputFiles;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.SafeText;

@@ -1,2 +1,0 @@
-/** Building, checking, importing and committing blocks. */
-package org.tallystick.internal.block;

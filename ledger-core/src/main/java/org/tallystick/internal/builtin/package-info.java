@@ -1,2 +1,0 @@
-/** The list of built-in contracts, which nodes and clients share. */
-package org.tallystick.internal.builtin;

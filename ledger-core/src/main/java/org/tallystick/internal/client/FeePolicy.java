@@ -1,0 +1,78 @@
+package org.tallystick.internal.client;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import org.tallystick.api.Rejection;
+import org.tallystick.api.SubmitException;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.crypto.Signer;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Economy;
+import org.tallystick.model.Fee;
+import org.tallystick.model.SignedTransaction;
+import org.tallystick.model.Transaction;
+
+/**
+ * A client's fee settings.
+ *
+ * @param offer its {@code max} is the client's maximum fee per transaction
+ * @param sponsorKeys empty if there is no sponsor, or the sponsor signs externally
+ */
+public record FeePolicy(Fee offer, List<Signer> sponsorKeys) {
+    /** Number of signatures that an offer allows for when the sponsor signs externally. */
+    private static final int EXTERNAL_SIGNATURES = 3;
+
+    private static final int MARGIN_DIVISOR = 16;
+
+    public FeePolicy {
+        sponsorKeys = List.copyOf(sponsorKeys);
+    }
+
+    public static FeePolicy of(Economy economy) {
+        return new FeePolicy(Fee.upTo(economy.defaultFeeLimit()), List.of());
+    }
+
+    /** Returns an offer without a random part of its margin, so that equal calls are different transactions. */
+    public static Fee varied(Fee offer, Amount minFee, RandomGenerator random) {
+        long slack = Math.max(0, offer.max().units() - minFee.units()) / MARGIN_DIVISOR;
+        return new Fee(Amount.of(offer.max().units() - random.nextLong(slack + 1)), offer.tip(), offer.sponsor());
+    }
+
+    FeePolicy withLimit(Amount limit) {
+        return new FeePolicy(new Fee(limit, offer.tip(), offer.sponsor()), sponsorKeys);
+    }
+
+    FeePolicy withTip(long tip) {
+        return new FeePolicy(new Fee(offer.max(), tip, offer.sponsor()), sponsorKeys);
+    }
+
+    FeePolicy sponsoredBy(AccountId sponsor, List<Signer> keys) {
+        return new FeePolicy(new Fee(offer.max(), offer.tip(), Optional.of(sponsor)), keys);
+    }
+
+    /**
+     * Sets a transaction's fee and resource limit, and signs it.
+     *
+     * @throws SubmitException if the current price exceeds the limit
+     */
+    SignedTransaction sign(
+            Transaction.Builder body,
+            Fee.Quote quote,
+            long maxResourceLimit,
+            List<Signer> signers,
+            AccountLanes lanes) {
+        int ofSponsor = offer.sponsor().isPresent() && sponsorKeys.isEmpty() ? EXTERNAL_SIGNATURES : sponsorKeys.size();
+        Fee.Quote sized = quote.forSigners(signers.size(), ofSponsor, maxResourceLimit);
+        Fee fee = sized.offer(offer)
+                .orElseThrow(() -> new SubmitException(new SubmitResult.Rejected(new Rejection(
+                        Rejection.Reason.FEE_TOO_LOW,
+                        "the call can cost " + sized.minFee(offer.tip()) + ", above this client's fee limit of "
+                                + offer.max() + "; raise the limit, or wait for a lower price"))));
+        body.resourceLimit(sized.resourceLimit()).fee(varied(fee, sized.minFee(fee.tip()), lanes.random()));
+        SignedTransaction signed = lanes.sign(body.build(), signers);
+        return sponsorKeys.isEmpty() ? signed : TransactionCodec.sponsor(signed, sponsorKeys);
+    }
+}

@@ -1,2 +1,0 @@
-/** Node-internal encodings and a strict JSON parser. */
-package org.tallystick.internal.codec;

@@ -1,0 +1,2 @@
+/** Node-internal encodings and a strict JSON parser. */
+package org.tallystick.internal.common.codec;

@@ -1,0 +1,2 @@
+/** Opening of files that a user names. */
+package org.tallystick.internal.common.files;

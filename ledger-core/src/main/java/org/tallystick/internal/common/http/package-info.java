@@ -1,0 +1,2 @@
+/** HTTP client for untrusted servers. */
+package org.tallystick.internal.common.http;

@@ -1,0 +1,2 @@
+/** The production runtime: system clock, threads and randomness. */
+package org.tallystick.internal.common.runtime;

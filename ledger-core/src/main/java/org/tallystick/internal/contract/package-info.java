@@ -1,2 +1,0 @@
-/** Privileged operations that are restricted to the built-in contracts and the node. */
-package org.tallystick.internal.contract;

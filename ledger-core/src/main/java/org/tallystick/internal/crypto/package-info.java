@@ -1,2 +1,0 @@
-/** Merkle trees, ciphers, certificates and signature verification for Tallystick's modules. */
-package org.tallystick.internal.crypto;

@@ -1,2 +1,0 @@
-/** Hosts the consensus engine: delivers its events on a single thread, executes its effects, and sends and receives its messages. */
-package org.tallystick.internal.engine;

@@ -1,0 +1,2 @@
+/** State keys and the storage format of state rows. */
+package org.tallystick.internal.execution.state;

@@ -1,2 +1,0 @@
-/** Opening of files that a user names. */
-package org.tallystick.internal.files;

@@ -1,2 +1,0 @@
-/** The rules of governance that involve other built-in contracts, and previews of proposals. */
-package org.tallystick.internal.governance;

@@ -1,2 +1,0 @@
-/** The texts and remedies of health findings. Any part of the node may use this package. */
-package org.tallystick.internal.health;

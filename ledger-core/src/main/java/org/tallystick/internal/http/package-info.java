@@ -1,2 +1,0 @@
-/** HTTP client for untrusted servers. */
-package org.tallystick.internal.http;

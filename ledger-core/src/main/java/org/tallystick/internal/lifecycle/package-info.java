@@ -1,2 +1,0 @@
-/** The node lifecycle, from startup to shutdown or failure, and the block execution thread. */
-package org.tallystick.internal.lifecycle;

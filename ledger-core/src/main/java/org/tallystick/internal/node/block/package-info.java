@@ -1,0 +1,2 @@
+/** Building, checking, importing and committing blocks. */
+package org.tallystick.internal.node.block;

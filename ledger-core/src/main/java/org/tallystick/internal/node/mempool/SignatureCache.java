@@ -1,0 +1,59 @@
+package org.tallystick.internal.node.mempool;
+
+import org.tallystick.internal.common.index.HashIndex;
+import org.tallystick.model.Hash;
+
+/**
+ * FIFO cache of transactions with verified signatures. It is keyed by the hash of the signed bytes, because the transaction id
+ * does not cover the signatures. An evicted transaction is verified again. Thread-safe.
+ *
+ * <p>Uses a {@link HashIndex}, since the garbage collector would repeatedly copy entries that live for seconds.
+ */
+final class SignatureCache {
+    private static final int MIN_SIZE = 64;
+
+    private final int bound;
+    private final int salt;
+    private HashIndex index; // its positions form a ring buffer; guarded by this
+    private int size; // guarded by this
+    private int oldest; // next slot to overwrite once the ring is full; guarded by this
+
+    /** Creates a cache of at most {@code bound} entries. See {@link HashIndex} for the salt. */
+    SignatureCache(int bound, int salt) {
+        this.bound = bound;
+        this.salt = salt;
+        this.index = new HashIndex(Math.min(bound, MIN_SIZE), salt);
+    }
+
+    synchronized boolean contains(Hash leaf) {
+        return index.find(leaf) != HashIndex.ABSENT;
+    }
+
+    synchronized void add(Hash leaf) {
+        if (!contains(leaf)) {
+            index.put(nextPosition(), leaf);
+        }
+    }
+
+    /** Removes all entries and releases the memory. */
+    synchronized void clear() {
+        if (size > 0) {
+            index = new HashIndex(Math.min(bound, MIN_SIZE), salt);
+            size = 0;
+            oldest = 0;
+        }
+    }
+
+    private int nextPosition() {
+        if (size < bound) {
+            if (size == index.capacity()) {
+                index.grow(Math.min(2 * size, bound));
+            }
+            return size++;
+        }
+        int place = oldest;
+        oldest = (oldest + 1) % bound;
+        index.remove(place);
+        return place;
+    }
+}

@@ -1,0 +1,2 @@
+/** Node permissioning and outbound peer messaging. */
+package org.tallystick.internal.node.peers;

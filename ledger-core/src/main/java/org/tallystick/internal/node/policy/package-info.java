@@ -1,0 +1,2 @@
+/** Chooses between fees, quotas and free transactions. */
+package org.tallystick.internal.node.policy;

@@ -1,0 +1,2 @@
+/** Application queries and signing account clients. */
+package org.tallystick.internal.node.query;

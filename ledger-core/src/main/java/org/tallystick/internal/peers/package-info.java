@@ -1,2 +1,0 @@
-/** Node permissioning and outbound peer messaging. */
-package org.tallystick.internal.peers;

@@ -1,2 +1,0 @@
-/** Chooses between fees, quotas and free transactions. */
-package org.tallystick.internal.policy;

@@ -1,2 +1,0 @@
-/** Application queries and signing account clients. */
-package org.tallystick.internal.query;

@@ -1,2 +1,0 @@
-/** Detection and repair of store corruption, and backups. */
-package org.tallystick.internal.repair;

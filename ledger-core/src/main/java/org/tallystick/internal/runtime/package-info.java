@@ -1,2 +1,0 @@
-/** The production runtime: system clock, threads and randomness. */
-package org.tallystick.internal.runtime;

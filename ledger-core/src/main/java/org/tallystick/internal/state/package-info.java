@@ -1,2 +1,0 @@
-/** State keys and the storage format of state rows. */
-package org.tallystick.internal.state;

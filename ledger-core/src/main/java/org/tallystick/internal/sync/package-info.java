@@ -1,2 +1,0 @@
-/** Synchronization with peers: downloads and verifies missing blocks and snapshots, and serves them. */
-package org.tallystick.internal.sync;

@@ -1,2 +1,0 @@
-/** What the ledgers of one host share, and each tenant's share of its memory. The scheduler is in {@code internal.runtime}. */
-package org.tallystick.internal.tenant;

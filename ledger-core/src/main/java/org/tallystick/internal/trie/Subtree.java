@@ -1,9 +1,0 @@
-package org.tallystick.internal.trie;
-
-import org.tallystick.model.Hash;
-
-/** A subtree and its hash. The node is null if the subtree is empty. */
-record Subtree(TrieNode node, Hash hash) {
-    /** Without keys. */
-    static final Subtree NONE = new Subtree(null, Hash.ZERO);
-}

@@ -1,2 +1,0 @@
-/** The authenticated state trie: root computation, bucket storage and updates. */
-package org.tallystick.internal.trie;
