@@ -45,17 +45,24 @@ module org.tallystick.core {
     exports org.tallystick.spi.transport;
 
     // Internal to Tallystick's modules. These packages have no compatibility guarantee.
-    exports org.tallystick.internal.limiter to // and, at run time, to each loaded contract
-            org.tallystick.testkit;
-    exports org.tallystick.internal.node.chain to
-            org.tallystick.testkit;
-    exports org.tallystick.internal.code to
+    exports org.tallystick.internal.client to
             org.tallystick,
+            org.tallystick.anchor,
+            org.tallystick.cli,
+            org.tallystick.client,
+            org.tallystick.gateway,
+            org.tallystick.node,
+            org.tallystick.projection,
+            org.tallystick.relay,
+            org.tallystick.spring;
+    exports org.tallystick.internal.client.remote to
+            org.tallystick.client,
+            org.tallystick.gateway;
+    exports org.tallystick.internal.code to
             org.tallystick.cli,
             org.tallystick.gateway,
             org.tallystick.node,
             org.tallystick.processor,
-            org.tallystick.spring,
             org.tallystick.testkit;
     exports org.tallystick.internal.common.codec to
             org.tallystick.cli,
@@ -83,11 +90,6 @@ module org.tallystick.core {
             org.tallystick.spring,
             org.tallystick.storage,
             org.tallystick.testkit;
-    exports org.tallystick.internal.execution to
-            org.tallystick.cli,
-            org.tallystick.testkit;
-    exports org.tallystick.internal.node.fees to
-            org.tallystick.testkit;
     exports org.tallystick.internal.common.files to
             org.tallystick.anchor,
             org.tallystick.ballot,
@@ -96,48 +98,15 @@ module org.tallystick.core {
             org.tallystick.projection,
             org.tallystick.signers,
             org.tallystick.storage;
-    exports org.tallystick.internal.node.health.findings to
-            org.tallystick.cli;
     exports org.tallystick.internal.common.http to
             org.tallystick.anchor,
             org.tallystick.ballot;
-    exports org.tallystick.internal.node.lifecycle to
-            org.tallystick,
-            org.tallystick.anchor,
-            org.tallystick.ballot,
-            org.tallystick.cli,
-            org.tallystick.client,
-            org.tallystick.gateway,
-            org.tallystick.node,
-            org.tallystick.p2p,
-            org.tallystick.projection,
-            org.tallystick.relay,
-            org.tallystick.spring,
-            org.tallystick.storage;
-    exports org.tallystick.internal.node.mempool to
-            org.tallystick.client,
-            org.tallystick.gateway,
-            org.tallystick.testkit;
     exports org.tallystick.internal.common.merkle to
             org.tallystick.anchor,
             org.tallystick.attachments,
             org.tallystick.client,
             org.tallystick.gateway,
             org.tallystick.testkit;
-    exports org.tallystick.internal.node to
-            org.tallystick.node,
-            org.tallystick.testkit;
-    exports org.tallystick.internal.node.policy to
-            org.tallystick.testkit;
-    exports org.tallystick.internal.node.query to
-            org.tallystick.cli,
-            org.tallystick.client,
-            org.tallystick.gateway;
-    exports org.tallystick.internal.node.quota to
-            org.tallystick.gateway;
-    exports org.tallystick.internal.client.remote to
-            org.tallystick.client,
-            org.tallystick.gateway;
     exports org.tallystick.internal.common.runtime to
             org.tallystick,
             org.tallystick.anchor,
@@ -163,17 +132,40 @@ module org.tallystick.core {
             org.tallystick.relay,
             org.tallystick.spring,
             org.tallystick.testkit;
-    exports org.tallystick.internal.execution.state to
-            org.tallystick.testkit;
-    exports org.tallystick.internal.node.sync to
-            org.tallystick.testkit;
-    exports org.tallystick.internal.node.sync.wire to
-            org.tallystick.testkit;
     exports org.tallystick.internal.common.text to
             org.tallystick,
             org.tallystick.cli,
             org.tallystick.testkit;
+    exports org.tallystick.internal.execution to
+            org.tallystick.cli,
+            org.tallystick.testkit;
+    exports org.tallystick.internal.execution.state to
+            org.tallystick.testkit;
     exports org.tallystick.internal.execution.trie to
+            org.tallystick.testkit;
+    exports org.tallystick.internal.limiter to // and, at run time, to each loaded contract
+            org.tallystick.testkit;
+    exports org.tallystick.internal.node to
+            org.tallystick.node,
+            org.tallystick.testkit;
+    exports org.tallystick.internal.node.chain to
+            org.tallystick.testkit;
+    exports org.tallystick.internal.node.fees to
+            org.tallystick.testkit;
+    exports org.tallystick.internal.node.health.findings to
+            org.tallystick.cli;
+    exports org.tallystick.internal.node.lifecycle to
+            org.tallystick.cli,
+            org.tallystick.node;
+    exports org.tallystick.internal.node.mempool to
+            org.tallystick.testkit;
+    exports org.tallystick.internal.node.policy to
+            org.tallystick.testkit;
+    exports org.tallystick.internal.node.quota to
+            org.tallystick.gateway;
+    exports org.tallystick.internal.node.sync to
+            org.tallystick.testkit;
+    exports org.tallystick.internal.node.sync.wire to
             org.tallystick.testkit;
 
     uses org.tallystick.spi.attachments.AttachmentProvider;

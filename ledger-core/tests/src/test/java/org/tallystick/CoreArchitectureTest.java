@@ -27,6 +27,8 @@ import org.tallystick.testkit.architecture.ArchitectureContract;
 class CoreArchitectureTest extends ArchitectureContract {
     private static final String OURS = "org.tallystick..";
     private static final String NULLNESS = "org.jspecify.annotations"; // not needed at run time
+    private static final String SHARED =
+            "model codec crypto schema contract spi proof api bridge internal.common internal.limiter";
     private static final String[] PUBLISHED = {
         "org.tallystick.api..",
         "org.tallystick.model..",
@@ -46,29 +48,28 @@ class CoreArchitectureTest extends ArchitectureContract {
 
     /** The internal packages that belong to the layer of a public package, and obey its rules. */
     private static final Map<String, String> HELPERS = Map.of(
-            "model", "internal.text",
-            "crypto", "internal.crypto internal.merkle",
-            "codec", "internal.codec",
-            "schema", "internal.schema",
-            "contract", "internal.contract internal.governance",
-            "spi", "internal.runtime");
+            "model", "internal.common.text",
+            "crypto", "internal.common.crypto internal.common.merkle",
+            "codec", "internal.common.codec",
+            "schema", "internal.common.schema",
+            "contract", "internal.common.contract",
+            "spi", "internal.common.runtime");
 
     @ParameterizedTest
     @CsvSource({
         "model,    ''",
-        "internal.files, ''",
-        "internal.http, model",
-        "crypto,   model internal.files",
+        "internal.common.files, ''",
+        "internal.common.http, model",
+        "crypto,   model internal.common.files",
         "internal.limiter, model crypto",
         "codec,    model crypto internal.limiter",
         "schema,   model codec internal.limiter",
         "contract, model codec crypto schema",
-        "spi.consensus spi.runtime spi.storage spi.transport internal.runtime, model codec crypto",
+        "spi.consensus spi.runtime spi.storage spi.transport internal.common.runtime, model codec crypto",
         "spi.attachments, model codec crypto contract spi api", // the service that it opens is part of the API
-        "proof,    model codec crypto schema contract spi.consensus internal.runtime",
+        "proof,    model codec crypto schema contract spi.consensus internal.common.runtime",
         "bridge,   model codec crypto schema contract proof spi",
-        "api,      model codec internal.files crypto spi schema contract proof internal.node internal.tenant internal.sync internal.lifecycle"
-                + " internal.repair internal.code",
+        "api,      model codec internal.common.files crypto spi schema contract proof internal.code internal.node",
     })
     void packageDependsOnlyOnThoseBelowIt(String name, String below) {
         String[] allowed = packagesOf(name + " support " + below);
@@ -89,37 +90,52 @@ class CoreArchitectureTest extends ArchitectureContract {
                 .toArray(String[]::new);
     }
 
+    /** The parents in {@code internal}. Clients and contract code need nothing of a node. */
+    @ParameterizedTest
+    @CsvSource({
+        "common,    ''",
+        "code,      ''",
+        "client,    ''",
+        "execution, ''",
+        "node,      code client execution",
+        "execution.state, ''",
+        "execution.trie,  execution.state",
+        "execution.governance, ''",
+    })
+    void partOfTheCoreDependsOnlyOnThoseBelowIt(String name, String below) {
+        packageDependsOnlyOnThoseBelowIt("internal." + name, SHARED + inside("internal.", name + " " + below));
+    }
+
     /** The packages of the node, from the bottom to the top; {@code internal.node} puts them together. */
     @ParameterizedTest
     @CsvSource({
-        "index,     ''",
-        "health,    ''",
-        "state,     ''",
-        "trie,      state",
-        "execution, builtin state trie",
-        "lifecycle, execution",
-        "chain,     state trie execution",
-        "peers,     state chain execution",
-        "mempool,   state execution lifecycle chain peers",
-        "quota,     state execution mempool",
-        "staking,   state execution lifecycle chain mempool",
-        "fees,      state execution lifecycle chain peers mempool staking",
-        "policy,    execution lifecycle chain peers mempool quota fees",
-        "sync,      state trie execution chain peers",
-        "block,     state trie execution lifecycle chain mempool sync policy",
-        "engine,    state execution lifecycle chain peers mempool sync block",
-        "repair,    execution lifecycle chain sync",
-        "query,     state execution lifecycle chain mempool code fees",
-        "diagnosis, execution lifecycle chain peers quota sync block engine repair query",
-        "remote,    builtin query",
-        "tenant,    execution chain peers mempool sync engine code",
+        "health.findings, '', ''",
+        "lifecycle, '', ''",
+        "chain,     '', ''",
+        "peers,     '', chain",
+        "mempool,   client, lifecycle chain peers",
+        "quota,     '', mempool",
+        "staking,   '', lifecycle chain mempool",
+        "fees,      '', lifecycle chain peers mempool staking",
+        "policy,    '', lifecycle chain peers mempool quota fees",
+        "sync,      '', chain peers",
+        "block,     '', lifecycle chain mempool sync policy",
+        "engine,    '', lifecycle chain peers mempool sync block",
+        "repair,    '', lifecycle chain sync",
+        "query,     code, lifecycle chain mempool fees",
+        "health,    client, lifecycle chain peers quota sync block engine repair query",
+        "tenant,    code, chain peers mempool sync engine",
     })
-    void partOfTheNodeDependsOnlyOnThoseBelowIt(String name, String below) {
-        String published =
-                "model internal.files codec crypto schema contract spi proof api bridge internal.limiter internal.index internal.health internal."
-                        + name;
-        String parts = below.isEmpty() ? "" : " internal." + below.replace(" ", " internal.");
-        packageDependsOnlyOnThoseBelowIt("internal." + name, published + parts);
+    void partOfTheNodeDependsOnlyOnThoseBelowIt(String name, String parents, String below) {
+        packageDependsOnlyOnThoseBelowIt(
+                "internal.node." + name,
+                SHARED
+                        + inside("internal.", "execution " + parents)
+                        + inside("internal.node.", name + " health.findings " + below));
+    }
+
+    private static String inside(String prefix, String names) {
+        return (" " + names.trim()).replace(" ", " " + prefix);
     }
 
     @Test
@@ -204,7 +220,7 @@ class CoreArchitectureTest extends ArchitectureContract {
                         .haveNameNotMatching("org\\.tallystick\\.api\\.(ContractRefs|LedgerGovernance)(\\$.*)?")
                         .should()
                         .dependOnClassesThat(resideInAPackage("org.tallystick.internal..")
-                                .and(not(resideInAnyPackage(packagesOf("codec internal.files")))))
+                                .and(not(resideInAnyPackage(packagesOf("codec internal.common.files")))))
                         .because(
                                 "the API is interfaces and values; only api.bootstrap and the packaging of contracts use what is behind them"));
     }
@@ -223,7 +239,12 @@ class CoreArchitectureTest extends ArchitectureContract {
                         "org.tallystick.proof..",
                         "org.tallystick.bridge..",
                         "org.tallystick.spi..",
-                        "org.tallystick.internal..")
+                        "org.tallystick.internal.common..",
+                        "org.tallystick.internal.limiter..",
+                        "org.tallystick.internal.code..",
+                        "org.tallystick.internal.client..",
+                        "org.tallystick.internal.execution..",
+                        "org.tallystick.internal.node..")
                 .because("a new package needs a decision about what it may depend on, written down in this test"));
     }
 

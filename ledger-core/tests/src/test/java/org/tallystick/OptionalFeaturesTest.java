@@ -24,7 +24,7 @@ class OptionalFeaturesTest {
     private static final Pattern WORD_BOUNDARY = Pattern.compile("[^A-Za-z]+|(?<=[a-z])(?=[A-Z])");
 
     @ParameterizedTest
-    @ValueSource(strings = {"execution/Execution", "mempool/Mempool", "mempool/TransactionAdmission"})
+    @ValueSource(strings = {"execution/Execution", "node/mempool/Mempool", "node/mempool/TransactionAdmission"})
     void theSourceNamesNoOptionalFeature(String name) throws IOException {
         String source = Files.readString(Path.of("src/main/java/org/tallystick/internal", name + ".java"));
 

@@ -171,11 +171,15 @@ class DocumentsTest {
     @Tag("slow")
     void theReadmeProgramsRunAsShownInOneDirectoryAndResumeTheirLedgers() throws Exception {
         List<String> javac = new ArrayList<>(List.of("-proc:none", "-d", directory.toString()));
-        for (MatchResult sample : CODE.matcher(Files.readString(ROOT.resolve("README.md"))).results().toList()) {
+        for (MatchResult sample : CODE.matcher(Files.readString(ROOT.resolve("README.md")))
+                .results()
+                .toList()) {
             String type = sample.group(1).replaceFirst("(?s).*?\\bclass (\\w+).*", "$1");
-            javac.add(Files.writeString(directory.resolve(type + ".java"), sample.group(1)).toString());
+            javac.add(Files.writeString(directory.resolve(type + ".java"), sample.group(1))
+                    .toString());
         }
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, javac.toArray(String[]::new))).isZero();
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, javac.toArray(String[]::new)))
+                .isZero();
 
         assertThat(run("Quickstart.java")).contains("Entry 0: 3 lamps", "Verified: 3 lamps");
         assertThat(run("CountLamps")).contains("1 counted so far");

@@ -24,7 +24,6 @@ import org.tallystick.ballot.Trustee;
 import org.tallystick.ballot.contract.Poll;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
-import org.tallystick.contract.Proven;
 import org.tallystick.contract.StateMap;
 import org.tallystick.crypto.Signer;
 import org.tallystick.examples.quickstart.Guestbook;
@@ -42,7 +41,9 @@ import org.tallystick.proof.Proof;
 final class FeatureSnippets {
     private FeatureSnippets() {}
 
-    static void notarize(Ledger ledger, AccountClient account, Path lease, Path file, Bytes bytes, LightClient lightClient) throws Exception {
+    static void notarize(
+            Ledger ledger, AccountClient account, Path lease, Path file, Bytes bytes, LightClient lightClient)
+            throws Exception {
         NotaryProof prepared = NotaryProof.prepare(List.of(NotarizedFile.of(lease)), Optional.empty());
         account.call(new Notary.Notarize(prepared.root())).get();
         Proof ofLedger = ledger.prove(prepared.request()).get().resultOrThrow();
@@ -64,7 +65,8 @@ final class FeatureSnippets {
         Ledger ledger = builder.contract(new Anchors()).service(anchors).open();
     }
 
-    static void requireApproval(CallContext context, StateMap<String, Boolean> rights, String right) throws ContractRevert {
+    static void requireApproval(CallContext context, StateMap<String, Boolean> rights, String right)
+            throws ContractRevert {
         context.approvals().requireApproval();
         context.requireRole("payer", "delft", Amount.ZERO);
         context.approvals().recordAction("block", rights.stateKey(right)); // in the call that blocks
@@ -78,7 +80,8 @@ final class FeatureSnippets {
 
     static void tenants() throws Exception {
         try (NodeSettings settings = new NodeSettings("", Map.of(Setting.DIRECTORY, "ledger"));
-                NodeHost host = NodeHost.builder(settings).contract(new Guestbook()).open()) {
+                NodeHost host =
+                        NodeHost.builder(settings).contract(new Guestbook()).open()) {
             LedgerTemplate towns = LedgerTemplate.load(Path.of("towns.json"));
             host.createTenant("pair", towns, List.of("assen", "breda"), Map.of("quota-mb", "2000"));
             Ledger pair = host.ledger("pair").orElseThrow();

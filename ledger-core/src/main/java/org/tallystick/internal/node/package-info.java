@@ -1,2 +1,2 @@
-/** The node life cycle: wires, starts, restarts and stops the components. */
+/** The node: this package assembles, starts and stops it, and implements the API on the components in its subpackages. */
 package org.tallystick.internal.node;

@@ -44,10 +44,12 @@ class PolicyTablesTest {
         List<List<String>> rows = PolicyTables.deviations(ENGINES).rows();
 
         for (ConsensusEngine engine : ENGINES) {
-            assertThat(engine.deviations()).isNotEmpty().allSatisfy(deviation -> assertThat(rows)
-                    .filteredOn(row -> row.get(1).contains(deviation))
-                    .singleElement()
-                    .satisfies(row -> assertThat(row.get(0).split(", ")).contains(engine.name())));
+            assertThat(engine.deviations())
+                    .isNotEmpty()
+                    .allSatisfy(deviation -> assertThat(rows)
+                            .filteredOn(row -> row.get(1).contains(deviation))
+                            .singleElement()
+                            .satisfies(row -> assertThat(row.get(0).split(", ")).contains(engine.name())));
         }
     }
 }

@@ -87,7 +87,10 @@ final class NodeMutants {
                             "if (succeeded) { block.state().put(lane, AccountValidator.encodeSequence(body.sequence() + 1)); }")),
             Mutant.of(
                     "final transactions stay in the pool",
-                    new Edit(CORE + "internal/node/mempool/Mempool.java", "useSequence(lane, transaction, dropped);", "")),
+                    new Edit(
+                            CORE + "internal/node/mempool/Mempool.java",
+                            "useSequence(lane, transaction, dropped);",
+                            "")),
             Mutant.of(
                     "signatures of transactions not checked",
                     new Edit(
@@ -102,7 +105,10 @@ final class NodeMutants {
                             "if (false) {")),
             Mutant.of(
                     "failed executions not compared",
-                    new Edit(CORE + "internal/node/block/DisputeResolver.java", "header.transactionCount() == 0", "true")),
+                    new Edit(
+                            CORE + "internal/node/block/DisputeResolver.java",
+                            "header.transactionCount() == 0",
+                            "true")),
             Mutant.of(
                     "no execution deadline",
                     new Edit(CORE + "internal/execution/CallWatchdog.java", "timer::elapse", "nanos -> false")),

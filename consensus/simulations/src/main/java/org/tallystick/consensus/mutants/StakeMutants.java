@@ -50,7 +50,8 @@ final class StakeMutants {
                             ".size();")),
             Mutant.of(
                     "fork not reported",
-                    new Edit(CORE + "internal/node/engine/ForkDetector.java", "if (config.isEmpty() ||", "if (true ||")),
+                    new Edit(
+                            CORE + "internal/node/engine/ForkDetector.java", "if (config.isEmpty() ||", "if (true ||")),
             Mutant.of(
                     "certificates not shown after a fork",
                     new Edit(

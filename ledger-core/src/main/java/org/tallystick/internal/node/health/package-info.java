@@ -1,2 +1,2 @@
-/** Derives a ledger's health from its node's components, and from what peers report about themselves. */
+/** Derives the health of a node, and a diagnosis of the network from what its peers report. Nothing here is an input to consensus. */
 package org.tallystick.internal.node.health;

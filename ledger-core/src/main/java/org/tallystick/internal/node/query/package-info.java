@@ -1,2 +1,2 @@
-/** Application queries and signing account clients. */
+/** Answers queries, and previews proposals and releases. */
 package org.tallystick.internal.node.query;

@@ -24,7 +24,9 @@ class NodeLifecycleTest {
         MissingVersion withheld =
                 new MissingVersion("fee", 2, 7, Optional.empty(), Optional.of(Hash.ZERO), Optional.empty());
 
-        assertThat(node.logLine(ExecutionFindings.of(withheld))).contains("waits for").doesNotContain("FAILED");
+        assertThat(node.logLine(ExecutionFindings.of(withheld)))
+                .contains("waits for")
+                .doesNotContain("FAILED");
         assertThat(node.logLine(Findings.diskFull("no space")))
                 .contains("waits for its disk", "resumes")
                 .doesNotContainIgnoringCase("failed", "restart");

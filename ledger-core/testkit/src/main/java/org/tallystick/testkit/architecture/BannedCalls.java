@@ -17,7 +17,8 @@ import java.util.function.Predicate;
  */
 final class BannedCalls extends ArchCondition<JavaClass> {
     private static final String NEW = "<init>";
-    private static final List<String> CRYPTO = List.of("org.tallystick.crypto", "org.tallystick.internal.common.crypto");
+    private static final List<String> CRYPTO =
+            List.of("org.tallystick.crypto", "org.tallystick.internal.common.crypto");
     private static final Set<String> PLUGIN_LOADERS =
             Set.of("org.tallystick.internal.node.AttachmentModule", "org.tallystick.consensus.registry.EngineRegistry");
     private static final Predicate<JavaClass> NOWHERE = type -> false;

@@ -21,7 +21,7 @@ public abstract class PluginArchitectureContract extends ArchitectureContract {
         "org.tallystick.internal.common.schema"
     };
 
-    private static final String SHARED_CLASSES = ".*\\.lifecycle\\.(HostLibrary(\\$Gap)?|StoredHead)";
+    private static final String SHARED_CLASSES = ".*\\.client\\.StoredHead";
 
     @Test
     void leavesTheInternalsOfTheCoreAlone() {

@@ -13,7 +13,8 @@ public final class ExecutionFindings {
     public static Finding of(MissingVersion missing) {
         String name = missing.name();
         int version = missing.version();
-        String left = missing.timeLeft().filter(time -> !time.isZero())
+        String left = missing.timeLeft()
+                .filter(time -> !time.isZero())
                 .map(time -> ", in about " + time.toString().substring(2).toLowerCase(Locale.ROOT))
                 .orElse("");
         String need = "Version " + version + " of " + name + " is needed "
@@ -25,14 +26,16 @@ public final class ExecutionFindings {
             return Findings.of(Cause.OTHER_VERSION, need, "name", name, "version", version);
         }
         String hash = missing.code().get().toHex();
-        String obstacle = missing.problem().map(why -> " Its code " + hash + " cannot be loaded here: " + why + ".")
+        String obstacle = missing.problem()
+                .map(why -> " Its code " + hash + " cannot be loaded here: " + why + ".")
                 .orElse(" Its operator has not consented to the code " + hash + ".");
         Cause cause = missing.awaitsConsent() ? Cause.AWAITING_CONSENT : Cause.OTHER_VERSION;
         return Findings.of(cause, need + obstacle, "name", name, "version", version, "code", hash);
     }
 
     public static Finding of(QuarantinedCall call) {
-        String text = "Transaction " + call.transaction() + " of " + call.sender() + " is quarantined: " + call.reason() + ".";
+        String text = "Transaction " + call.transaction() + " of " + call.sender() + " is quarantined: " + call.reason()
+                + ".";
         return Findings.of(Cause.QUARANTINED_CALL, text, "contracts", String.join(", ", call.names()));
     }
 }

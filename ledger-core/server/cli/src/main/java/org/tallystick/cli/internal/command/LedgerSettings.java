@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.cli.internal.console.Reply;
 import org.tallystick.codec.JsonNode;
 import org.tallystick.codec.JsonText;

@@ -1,7 +1,5 @@
 package org.tallystick.cli.internal.ledger;
 
-import static org.tallystick.cli.ShowCommands.row;
-import static org.tallystick.cli.ShowCommands.rows;
 import static org.tallystick.cli.internal.ledger.ShowCommands.row;
 import static org.tallystick.cli.internal.ledger.ShowCommands.rows;
 import static org.tallystick.codec.JsonText.object;

@@ -16,8 +16,6 @@ import java.util.stream.Stream;
 import org.tallystick.api.LedgerAttachments.DepositDraft;
 import org.tallystick.api.QueryResult;
 import org.tallystick.api.SubmitResult;
-import org.tallystick.cli.TallystickCli.Remote;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.cli.internal.command.CommandContext;
 import org.tallystick.cli.internal.command.Remote;
 import org.tallystick.cli.internal.command.RunningNode;

@@ -9,8 +9,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.tallystick.cli.TallystickCli.Local;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.cli.internal.command.CommandContext;
 import org.tallystick.cli.internal.command.Local;
 import org.tallystick.cli.internal.command.RunningNode;

@@ -18,7 +18,6 @@ import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.Ledger;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.cli.internal.command.RunningNode;
 import org.tallystick.cli.internal.console.CallerFiles;
 import org.tallystick.cli.internal.console.Exit;

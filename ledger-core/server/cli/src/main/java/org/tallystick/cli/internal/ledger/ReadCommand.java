@@ -7,8 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.tallystick.api.LedgerAttachments;
-import org.tallystick.cli.TallystickCli.Remote;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.cli.internal.command.Remote;
 import org.tallystick.cli.internal.command.RunningNode;
 import org.tallystick.cli.internal.console.Exit;

@@ -9,8 +9,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.tallystick.api.Subscription;
-import org.tallystick.cli.TallystickCli.Local;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.cli.internal.command.CommandContext;
 import org.tallystick.cli.internal.command.Local;
 import org.tallystick.cli.internal.console.Exit;

@@ -11,8 +11,6 @@ import org.tallystick.anchor.contract.Notary.SignedRoot;
 import org.tallystick.anchor.notary.NotaryProof;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
-import org.tallystick.cli.TallystickCli.Remote;
-import org.tallystick.cli.TallystickCli.Reply;
 import org.tallystick.cli.internal.command.CommandContext;
 import org.tallystick.cli.internal.command.Remote;
 import org.tallystick.cli.internal.command.RunningNode;
