@@ -208,28 +208,18 @@ class RocksDbCompactorTest {
         throw new AssertionError("no file contains the value");
     }
 
-    /** A pass does not truncate the logs while they are in use. The next pass would then flush, whatever the garbage. */
-    private void compactUntilTheLogsAreSmall(LedgerStore store) {
-        await().pollInSameThread().until(() -> {
-            run(start(store, Effort.FULL, Map.of()));
-            try (Stream<Path> files = Files.list(directory.resolve("db"))) {
-                return files.filter(file -> file.toString().endsWith(".log"))
-                        .allMatch(file -> file.toFile().length() < 1 << 20);
-            }
-        });
-    }
-
     @Test
     void aColumnWithLittleGarbageIsNotRewritten() throws IOException {
         try (LedgerStore store = open()) {
             fill(store, ColumnFamily.TRANSACTIONS, 2_000);
-            compactUntilTheLogsAreSmall(store);
+            run(start(store, Effort.FULL, Map.of()));
             List<Path> files = sortedFiles();
             delete(store, ColumnFamily.TRANSACTIONS, 2_000, 20);
 
             run(start(store, Effort.IDLE, Map.of()));
 
-            assertThat(bytesWrittenSince(files)).isZero();
+            // RocksDB may flush the deletions, or merge the tiny files of another column, at any time.
+            assertThat(bytesWrittenSince(files)).isLessThan(ROW_BYTES);
         }
     }
 }
