@@ -146,8 +146,8 @@ public interface Ledger extends LedgerClient {
     Health health();
 
     /**
-     * Completes as soon as {@link #health()} is {@link Health.State#RUNNING}, so that a call can become final. Fails with
-     * {@link LedgerException} when the node fails. Has no time limit.
+     * Completes as soon as {@link #health()} is {@link Health.State#RUNNING}, so that a call can become final, and the node has the
+     * blocks that its peers had then. Fails with {@link LedgerException} when the node fails. Has no time limit.
      */
     CompletableFuture<Void> ready();
 

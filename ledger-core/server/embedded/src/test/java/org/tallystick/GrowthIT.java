@@ -71,6 +71,19 @@ class GrowthIT {
     }
 
     @Test
+    void aJoiningNodeHasTheEarlierWritesOnceItIsReady() throws Exception {
+        Contract<?> counter = builds.counter(1, 1);
+        Tallystick first = track(node("first", counter).listen(ANY_PORT).open());
+        first.log("orders").append("before the join").join();
+        Tallystick second = join(node("second", counter).acceptDecidedCode(), first);
+        var read = second.ready().thenCompose(ready -> second.log("orders").get(0));
+
+        first.addValidators(second.card()).join();
+
+        assertThat(read.join()).map(entry -> entry.text()).contains("before the join");
+    }
+
+    @Test
     void aLedgerGrowsToFourValidatorsReleasesAVersionAndSurvivesAFailure() throws Exception {
         Contract<?> counter = builds.counter(1, 1);
         Hash chainId;

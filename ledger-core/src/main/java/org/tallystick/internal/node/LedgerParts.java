@@ -41,7 +41,18 @@ final class LedgerParts {
         subscriptions = new BlockSubscriptions(supervisor, context.runtime);
         health = new HealthReporter(supervisor, context.services, context.attachments::isAwaited, this::warnings);
         healthWatch = new HealthWatch(
-                context.runtime, context.callbacks, context.retryDelays(), context.taskWarnings, health::health);
+                context.runtime,
+                context.callbacks,
+                context.retryDelays(),
+                context.taskWarnings,
+                health::health,
+                this::syncPosition);
+    }
+
+    private HealthWatch.SyncPosition syncPosition() {
+        NodeParts node = supervisor.node();
+        return new HealthWatch.SyncPosition(
+                node.chain().head().height(), node.synchronizer().target());
     }
 
     /** Opens the first node, and starts the background tasks. */

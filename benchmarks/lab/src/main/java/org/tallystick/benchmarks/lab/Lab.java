@@ -27,7 +27,7 @@ import picocli.CommandLine.ScopeType;
             ChartCommand.class,
             SimplexCommand.class
         },
-        footer = "%nThe documentation's reference/simulator page lists the networks, faults and checks.")
+        footer = "%nThe documentation's extend/simulator page lists the networks, faults and checks.")
 public final class Lab {
     private Lab() {}
 

@@ -2,6 +2,7 @@ package org.tallystick.internal.node.health;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -28,11 +29,19 @@ public final class HealthWatch {
     private static final ThrottledLogger LOG = ThrottledLogger.of(HealthWatch.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
+    /**
+     * How far a node has synced.
+     *
+     * @param target the greatest height that the node has good reason to believe final
+     */
+    public record SyncPosition(long height, long target) {}
+
     private final NodeRuntime runtime;
     private final Executor callbacks;
     private final RetryDelays retryDelays;
     private final TaskWarnings warnings;
     private final Supplier<Health> health;
+    private final Supplier<SyncPosition> position;
     private final List<BackgroundTask> listenerTasks = new CopyOnWriteArrayList<>();
 
     public HealthWatch(
@@ -40,12 +49,14 @@ public final class HealthWatch {
             Executor callbacks,
             RetryDelays retryDelays,
             TaskWarnings warnings,
-            Supplier<Health> health) {
+            Supplier<Health> health,
+            Supplier<SyncPosition> position) {
         this.runtime = runtime;
         this.callbacks = Completion.forBackgroundTasks(callbacks);
         this.retryDelays = retryDelays;
         this.warnings = warnings;
         this.health = health;
+        this.position = position;
     }
 
     /** Notifies a listener of changes, one at a time. The listener may block. */
@@ -83,13 +94,19 @@ public final class HealthWatch {
     /** See {@code Ledger.ready}. Each caller gets a separate future. */
     public CompletableFuture<Void> ready() {
         CompletableFuture<Void> ready = new CompletableFuture<>();
-        completeWhenReady(ready);
+        completeWhenReady(ready, Long.MAX_VALUE);
         return ready;
     }
 
-    private void completeWhenReady(CompletableFuture<Void> ready) {
+    /**
+     * A running node may lack a few blocks, which on a young ledger are all of them. So this also waits for the lowest target seen
+     * while the node was running. Under load, the newest target might never be reached.
+     */
+    private void completeWhenReady(CompletableFuture<Void> ready, long lowestTarget) {
         Health now = health.get();
-        if (now.isRunning()) {
+        Optional<SyncPosition> running = now.isRunning() ? Optional.of(position.get()) : Optional.empty();
+        long target = Math.min(lowestTarget, running.map(SyncPosition::target).orElse(Long.MAX_VALUE));
+        if (running.isPresent() && running.get().height() >= target) {
             ready.complete(null);
         } else if (now.state() == Health.State.FAILED) {
             ready.completeExceptionally(new LedgerException(now.describe()));
@@ -98,7 +115,7 @@ public final class HealthWatch {
         } else if (!ready.isDone()) { // otherwise the caller has cancelled it
             retryDelays
                     .afterRoutine(POLL_INTERVAL)
-                    .thenRun(() -> completeWhenReady(ready))
+                    .thenRun(() -> completeWhenReady(ready, target))
                     .exceptionally(failure -> {
                         ready.completeExceptionally(Throwables.unwrap(failure));
                         return null;

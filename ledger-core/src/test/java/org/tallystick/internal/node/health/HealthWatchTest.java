@@ -20,6 +20,7 @@ import org.tallystick.api.LedgerClosedException;
 import org.tallystick.internal.client.CallbackDispatcher;
 import org.tallystick.internal.client.RetryDelays;
 import org.tallystick.internal.common.runtime.SystemRuntime;
+import org.tallystick.internal.node.health.HealthWatch.SyncPosition;
 import org.tallystick.internal.node.health.findings.Findings;
 import org.tallystick.model.LedgerException;
 import org.tallystick.support.TaskWarnings;
@@ -35,6 +36,7 @@ class HealthWatchTest {
     private final CallbackDispatcher dispatcher = new CallbackDispatcher(callbacks);
     private final List<Health> received = new CopyOnWriteArrayList<>();
     private volatile Health health = STALLED;
+    private volatile SyncPosition position = new SyncPosition(0, 0);
 
     @AfterEach
     void close() {
@@ -43,7 +45,7 @@ class HealthWatchTest {
 
     private HealthWatch watch(Consumer<Health> listener) {
         HealthWatch watch = new HealthWatch(
-                runtime, callbacks, new RetryDelays(runtime, dispatcher), new TaskWarnings(), () -> health);
+                runtime, callbacks, new RetryDelays(runtime, dispatcher), new TaskWarnings(), () -> health, () -> position);
         watch.subscribe(listener);
         return watch;
     }
@@ -86,6 +88,18 @@ class HealthWatchTest {
         blocked.countDown();
         await().until(() -> received.contains(WELL));
         assertThat(received).containsExactly(STALLED, WELL);
+    }
+
+    @Test
+    void readyWaitsForTheBlocksThatPeersHadButNotForLaterOnes() throws Exception {
+        health = WELL;
+        position = new SyncPosition(0, 3);
+
+        CompletableFuture<Void> ready = watch(received::add).ready();
+        assertThat(ready).isNotDone();
+        position = new SyncPosition(3, 5);
+
+        ready.get(10, TimeUnit.SECONDS);
     }
 
     @Test

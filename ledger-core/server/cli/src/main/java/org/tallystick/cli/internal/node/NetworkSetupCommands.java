@@ -223,8 +223,8 @@ public final class NetworkSetupCommands {
         @Option(
                 names = "--engine",
                 paramLabel = "NAME",
-                description = "bft, poa, pow (experimental) or a plug-in. One with fixed validators gets no governors."
-                        + " Default: bft.")
+                description = "bft, poa, pow (experimental) or a plug-in. One with fixed validators gets no governors,"
+                        + " so any account may make calls. Default: bft.")
         private String engine = BftEngine.NAME;
 
         @CommandLine.Mixin
