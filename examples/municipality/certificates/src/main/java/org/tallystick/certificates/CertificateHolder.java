@@ -7,6 +7,7 @@ import java.util.Set;
 import org.tallystick.certificates.contract.CertificateRecords.Field;
 import org.tallystick.certificates.contract.CertificateRecords.Kind;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.crypto.RandomBytes;
 import org.tallystick.model.Bytes;
 
 /** A certificate holder's operations, for either format: selective disclosure and proof of possession. Works offline. */

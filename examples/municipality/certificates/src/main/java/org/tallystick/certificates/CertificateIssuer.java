@@ -14,6 +14,7 @@ import org.tallystick.certificates.contract.CertificateRecords.Kind;
 import org.tallystick.certificates.contract.CertificateRecords.Wording;
 import org.tallystick.certificates.contract.CertificateRecords.X509;
 import org.tallystick.codec.JsonText;
+import org.tallystick.crypto.RandomBytes;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

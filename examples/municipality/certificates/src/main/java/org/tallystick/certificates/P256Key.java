@@ -9,6 +9,7 @@ import org.bouncycastle.crypto.params.HKDFParameters;
 import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 import org.tallystick.certificates.contract.CertificateRecords.KeyTerms;
 import org.tallystick.certificates.contract.CertificateRecords.X509;
+import org.tallystick.crypto.RandomBytes;
 import org.tallystick.model.Bytes;
 
 /**

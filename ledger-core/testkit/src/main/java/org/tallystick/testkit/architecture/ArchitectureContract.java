@@ -23,7 +23,7 @@ public abstract class ArchitectureContract {
     }
 
     /**
-     * Returns the name of the one class that may take time and randomness from the JDK; none by default. It is for a module outside
+     * Returns the name of the one class that may take the time from the JDK; none by default. It is for a module outside
      * the library, with code that has no node's runtime.
      */
     protected Optional<String> systemAdapter() {

@@ -146,8 +146,7 @@ final class BannedCalls extends ArchCondition<JavaClass> {
     }
 
     private boolean isLeftToAdapter(Ban ban, JavaClass type) {
-        return systemAdapter.equals(Optional.of(type.getName()))
-                && (ban.instead.equals(CLOCK) || ban.instead.equals(RANDOMNESS));
+        return systemAdapter.equals(Optional.of(type.getName())) && ban.instead.equals(CLOCK);
     }
 
     /** Bans members of a type and its subtypes, or of all types of a package when the owner ends with a dot. */

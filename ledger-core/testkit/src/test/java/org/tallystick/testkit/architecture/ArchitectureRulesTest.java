@@ -37,10 +37,9 @@ class ArchitectureRulesTest {
     }
 
     @Test
-    void onlyTheSystemAdapterIsExemptAndOnlyForTimeAndRandomness() {
+    void onlyTheSystemAdapterIsExemptAndOnlyForTheTime() {
         List<String> others = OFFENCES.stream()
-                .filter(found ->
-                        !found.contains("NodeRuntime.wallClockMillis") && !found.contains("NodeRuntime.random"))
+                .filter(found -> !found.contains("NodeRuntime.wallClockMillis"))
                 .toList();
 
         assertThat(violations(new BannedCalls(Optional.of(Offender.class.getName())), Offender.class))

@@ -1,7 +1,7 @@
 package org.tallystick.application.internal.system;
 
-import java.security.SecureRandom;
 import java.time.Clock;
+import org.tallystick.crypto.RandomBytes;
 import org.tallystick.model.Hash;
 import org.tallystick.support.ThrottledLogger;
 
@@ -20,7 +20,7 @@ public final class SystemAdapter {
     /** Returns an unpredictable value. */
     public static Hash randomHash() {
         byte[] bytes = new byte[Hash.SIZE];
-        new SecureRandom().nextBytes(bytes);
+        RandomBytes.fill(bytes);
         return Hash.of(bytes);
     }
 }
