@@ -27,6 +27,8 @@ import org.tallystick.testkit.architecture.ArchitectureContract;
 class CoreArchitectureTest extends ArchitectureContract {
     private static final String OURS = "org.tallystick..";
     private static final String NULLNESS = "org.jspecify.annotations"; // not needed at run time
+    private static final String NODE_PACKAGES =
+            "block chain engine fees health lifecycle mempool peers policy query quota repair staking sync tenant";
     private static final String SHARED =
             "model codec crypto schema contract spi proof api bridge internal.common internal.limiter";
     private static final String[] PUBLISHED = {
@@ -79,6 +81,16 @@ class CoreArchitectureTest extends ArchitectureContract {
                 .should()
                 .dependOnClassesThat(resideInAPackage(OURS).and(not(resideInAnyPackage(allowed))))
                 .because("dependencies point one way; move what is shared down, or hand it in through an interface"));
+    }
+
+    @Test
+    void theApiStartsANodeWithoutKnowingItsComponents() {
+        check(noClasses()
+                .that()
+                .resideInAPackage("org.tallystick.api..")
+                .should()
+                .dependOnClassesThat(resideInAPackage("org.tallystick.internal.node.*..")
+                        .and(not(resideInAnyPackage(packagesOf(inside("internal.node.", "lifecycle repair sync tenant")))))));
     }
 
     /** The patterns of layers, named with spaces between them, and of their helpers. */
@@ -244,7 +256,9 @@ class CoreArchitectureTest extends ArchitectureContract {
                         "org.tallystick.internal.code..",
                         "org.tallystick.internal.client..",
                         "org.tallystick.internal.execution..",
-                        "org.tallystick.internal.node..")
+                        "org.tallystick.internal.node")
+                .orShould()
+                .resideInAnyPackage(packagesOf(inside("internal.node.", NODE_PACKAGES)))
                 .because("a new package needs a decision about what it may depend on, written down in this test"));
     }
 

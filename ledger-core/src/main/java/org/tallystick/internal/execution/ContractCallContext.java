@@ -276,7 +276,7 @@ sealed class ContractCallContext implements DecisionContext, BridgeContext permi
         return readOnlyStateOf(contract).query(query);
     }
 
-    /** Reads the state of a contract. Metered. */
+    @Override
     public ContractStateReader readOnlyStateOf(ContractId of) {
         return new ContractStateReader(contracts, of, this::read, meter, 0, Optional.empty(), this::requireNoReentry);
     }

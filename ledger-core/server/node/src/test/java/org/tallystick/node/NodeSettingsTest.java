@@ -90,7 +90,7 @@ class NodeSettingsTest {
                 String.valueOf(enabled)));
         try (Ledger ledger = settings.builder(List.of()).open()) {
             assertThat(ledger)
-                    .extracting("supervisor.config.syncLimits")
+                    .extracting("supervisor.context.config.syncLimits")
                     .isInstanceOfSatisfying(
                             SyncLimits.class,
                             limits -> assertThat(limits.allowsRejoin()).isEqualTo(enabled));

@@ -145,7 +145,7 @@ public final class ActionTracker {
     public static void requireNotOverruledIn(ContractId other, CallContext context, String kind, Bytes subject)
             throws ContractRevert {
         if (isOvertaken(
-                context, ((SystemContext) context).readOnlyStateOf(other), overruling(context, kind), subject)) {
+                context, ((DecisionContext) context).readOnlyStateOf(other), overruling(context, kind), subject)) {
             throw overtaken();
         }
     }

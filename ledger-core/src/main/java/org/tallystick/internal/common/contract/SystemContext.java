@@ -5,7 +5,6 @@ import java.util.List;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.EncodedCall;
-import org.tallystick.contract.StateReader;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Amount;
@@ -75,9 +74,6 @@ public interface SystemContext extends DecisionContext {
      * @throws Amount.OutOfRangeException if the source balance is insufficient
      */
     void moveTokens(AccountId from, AccountId to, Amount amount);
-
-    /** Reads the state of a contract. Metered. */
-    StateReader readOnlyStateOf(ContractId of);
 
     /** Returns this context bound to another contract's state. Used by {@code staking} to burn tokens and schedule epochs. */
     CallContext stateOf(ContractId other);
