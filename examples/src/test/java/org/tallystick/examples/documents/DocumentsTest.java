@@ -33,11 +33,8 @@ class DocumentsTest {
     private static final Path ROOT = Path.of("..");
     private static final Path DOCUMENTS = ROOT.resolve("ledger-core").resolve("docs");
 
-    /** {@code ApplicationGuideIT} builds the program of this page. */
-    private static final String BUILT_ELSEWHERE = "application-kit.md";
-
     private static final Pattern CODE =
-            Pattern.compile("```java\n(?!package example;)(.*?)```", Pattern.DOTALL); // HostsIT builds the others
+            Pattern.compile("```java\n(?!package example;)(.*?)```", Pattern.DOTALL); // acceptance tests build the others
     private static final Pattern TEST_NAME = Pattern.compile("\\w+(Test|IT)\\b");
     private static final Pattern QUALIFIED_NAME = Pattern.compile("org\\.tallystick(\\.\\w+)+");
     private static final Pattern TEXT_FILE = Pattern.compile(".*\\.(md|properties|ya?ml|sh)");
@@ -62,9 +59,6 @@ class DocumentsTest {
         }
         int found = 0;
         for (Path document : LinksTest.documents()) {
-            if (document.endsWith(BUILT_ELSEWHERE)) {
-                continue;
-            }
             Matcher code = CODE.matcher(Files.readString(document));
             while (code.find()) {
                 found++;
