@@ -90,7 +90,8 @@ class CoreArchitectureTest extends ArchitectureContract {
                 .resideInAPackage("org.tallystick.api..")
                 .should()
                 .dependOnClassesThat(resideInAPackage("org.tallystick.internal.node.*..")
-                        .and(not(resideInAnyPackage(packagesOf(inside("internal.node.", "lifecycle repair sync tenant")))))));
+                        .and(not(resideInAnyPackage(
+                                packagesOf(inside("internal.node.", "lifecycle repair sync tenant")))))));
     }
 
     /** The patterns of layers, named with spaces between them, and of their helpers. */

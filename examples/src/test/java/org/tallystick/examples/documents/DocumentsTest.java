@@ -33,8 +33,8 @@ class DocumentsTest {
     private static final Path ROOT = Path.of("..");
     private static final Path DOCUMENTS = ROOT.resolve("ledger-core").resolve("docs");
 
-    private static final Pattern CODE =
-            Pattern.compile("```java\n(?!package example;)(.*?)```", Pattern.DOTALL); // acceptance tests build the others
+    private static final Pattern CODE = Pattern.compile(
+            "```java\n(?!package example;)(.*?)```", Pattern.DOTALL); // acceptance tests build the others
     private static final Pattern TEST_NAME = Pattern.compile("\\w+(Test|IT)\\b");
     private static final Pattern QUALIFIED_NAME = Pattern.compile("org\\.tallystick(\\.\\w+)+");
     private static final Pattern TEXT_FILE = Pattern.compile(".*\\.(md|properties|ya?ml|sh)");

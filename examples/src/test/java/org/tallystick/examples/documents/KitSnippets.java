@@ -33,7 +33,8 @@ final class KitSnippets {
 
     static Orders.Draft admit(Kit kit, WriteRequest request, String name, String street, String city) throws Exception {
         PrintedCode code = PrintedCode.random('A');
-        PostalLetter letter = PostalLetter.of("welcome", List.of(name, street, city), new Welcome(name)).withCode(code);
+        PostalLetter letter = PostalLetter.of("welcome", List.of(name, street, city), new Welcome(name))
+                .withCode(code);
         Step release = kit.printService().sendWithOrder(request, List.of(letter));
         return request.prepare(ADMIT, release.and(new Admit(code.key("").publicKey())));
     }

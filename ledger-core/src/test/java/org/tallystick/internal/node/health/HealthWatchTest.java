@@ -45,7 +45,12 @@ class HealthWatchTest {
 
     private HealthWatch watch(Consumer<Health> listener) {
         HealthWatch watch = new HealthWatch(
-                runtime, callbacks, new RetryDelays(runtime, dispatcher), new TaskWarnings(), () -> health, () -> position);
+                runtime,
+                callbacks,
+                new RetryDelays(runtime, dispatcher),
+                new TaskWarnings(),
+                () -> health,
+                () -> position);
         watch.subscribe(listener);
         return watch;
     }
