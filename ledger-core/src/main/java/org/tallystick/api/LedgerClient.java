@@ -209,12 +209,13 @@ public interface LedgerClient extends AutoCloseable {
      */
     CompletableFuture<VerificationResult.Verified> proveAndVerify(ProofRequest request);
 
-    /**
-     * Returns an offline verifier for this ledger's proofs, whoever has created them. It trusts the genesis, or the checkpoint
-     * that a remote client was built with. On a ledger with staking, where a genesis expires, a node's verifier trusts its
-     * latest block.
-     */
+    /** Returns an offline verifier for this ledger's proofs, whoever has created them. It starts from the current {@link #trust}. */
     LightClient lightClient();
+
+    /** Returns the genesis with a node's latest block, or with the latest block that a remote client has verified. */
+    default TrustFile trust() {
+        return new TrustFile(genesis(), lightClient().trusted());
+    }
 
     /** Returns the encodings of the ledger's contracts, for decoding receipts and for {@link CallOutcome}. */
     ContractCodecs codecs();

@@ -75,6 +75,7 @@ record ProofChecks(Function<Parameters, FinalityVerifier> finality) {
     /** Verifies a proof at the current block time. Recoveries are not accepted. */
     VerificationResult.Verified verify(CallContext context, Checkpoint trusted, Proof proof) throws ContractRevert {
         VerificationResult result = LightClient.at(trusted, finality)
+                .acceptingUnlinkedHistory() // a bridge reads no history claim
                 .at(context.timestamp())
                 .with((key, message, signature) -> context.verify(key, Bytes.wrap(message), signature))
                 .verify(proof);

@@ -11,8 +11,8 @@ import org.tallystick.internal.common.merkle.MerkleTree;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Receipt;
-import org.tallystick.proof.LightClient.InvalidProofException;
 import org.tallystick.proof.Proof.Ancestor;
+import org.tallystick.proof.ProofCheck.InvalidProofException;
 import org.tallystick.proof.VerificationResult.Reason;
 
 /** Verifies claims against the Merkle roots of a header that is known to be final. */
@@ -75,7 +75,7 @@ final class ClaimCheck {
                             + " is not proven to be a prefix of its history");
         } else if (claim instanceof Claim.Link link) {
             Hash leaf = MerkleTree.leafHash(link.block().toBytes());
-            LightClient.require(
+            ProofCheck.require(
                     MerkleProofs.verifyInclusion(
                             leaf, link.height(), attested.height(), link.path(), attested.historyRoot()),
                     Reason.BAD_ANCESTOR,
@@ -97,6 +97,6 @@ final class ClaimCheck {
     }
 
     private void require(boolean holds, String otherwise) throws InvalidProofException {
-        LightClient.require(holds, Reason.BAD_CLAIM, "of block " + header.height() + ": " + otherwise);
+        ProofCheck.require(holds, Reason.BAD_CLAIM, "of block " + header.height() + ": " + otherwise);
     }
 }

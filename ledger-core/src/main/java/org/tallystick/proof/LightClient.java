@@ -1,5 +1,7 @@
 package org.tallystick.proof;
 
+import static org.tallystick.proof.ProofCheck.require;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,25 +13,23 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import org.tallystick.codec.ConfigCodec;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.codec.RecoveryCertificate;
-import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.crypto.Ed25519Verifier;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.common.runtime.SystemRuntime;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
-import org.tallystick.model.Governance;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.Parameters;
-import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
-import org.tallystick.proof.Proof.Ancestor;
+import org.tallystick.proof.ProofCheck.InvalidProofException;
 import org.tallystick.proof.VerificationResult.Reason;
 import org.tallystick.proof.VerificationResult.Rejected;
 import org.tallystick.proof.VerificationResult.Verified;
@@ -37,7 +37,7 @@ import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.support.Experimental;
 
 /**
- * A light client that verifies proofs offline, starting from a trusted genesis or checkpoint.
+ * A light client that verifies proofs offline, starting from a trust file, a genesis or a checkpoint.
  *
  * <p>It follows validator set changes from headers and certificates alone: each epoch's last header commits to the next
  * configuration. It follows only {@linkplain #acceptingRecoveries explicitly accepted} recoveries, and lists them in the
@@ -63,50 +63,80 @@ public final class LightClient {
     public static final Duration MAX_CLOCK_DRIFT = Duration.ofMinutes(10);
 
     private final Checkpoint trusted;
-    private final Function<Parameters, FinalityVerifier> finality;
-    private final SignatureVerifier signatures;
-    private final Set<Hash> accepted;
-    private final InstantSource clock;
-    private final boolean requiresContinuity;
+    private final Options options;
     private final VerifiedBlocks verifiedBlocks;
 
-    private LightClient(
-            Checkpoint trusted,
-            Function<Parameters, FinalityVerifier> finality,
-            SignatureVerifier signatures,
-            Set<Hash> accepted,
-            InstantSource clock,
-            boolean requiresContinuity,
-            VerifiedBlocks verifiedBlocks) {
-        this.verifiedBlocks = verifiedBlocks;
-        this.requiresContinuity = requiresContinuity;
-        this.clock = Objects.requireNonNull(clock, "clock");
-        this.accepted = Set.copyOf(accepted);
+    /** Never changed once a client has it. */
+    private static final class Options {
+        private final Function<Parameters, FinalityVerifier> finality;
+        private SignatureVerifier signatures = new Ed25519Verifier();
+        private Set<Hash> recoveries = Set.of();
+        private InstantSource clock = SystemRuntime.CLOCK;
+        private Optional<Checkpoint> genesis = Optional.empty(); // for proofs from before the checkpoint's epoch
+        private LongFunction<Optional<Hash>> chain = height -> Optional.empty();
+        private boolean requiresContinuity;
+        private boolean refusesOneSigner;
+        private boolean acceptsUnlinkedHistory;
+
+        Options(Function<Parameters, FinalityVerifier> finality) {
+            this.finality = Objects.requireNonNull(finality, "finality");
+        }
+
+        Options with(Consumer<Options> change) {
+            Options copy = new Options(finality);
+            copy.signatures = signatures;
+            copy.recoveries = recoveries;
+            copy.clock = clock;
+            copy.genesis = genesis;
+            copy.chain = chain;
+            copy.requiresContinuity = requiresContinuity;
+            copy.refusesOneSigner = refusesOneSigner;
+            copy.acceptsUnlinkedHistory = acceptsUnlinkedHistory;
+            change.accept(copy);
+            return copy;
+        }
+    }
+
+    private LightClient(Checkpoint trusted, Options options, VerifiedBlocks verifiedBlocks) {
         this.trusted = Objects.requireNonNull(trusted, "trusted");
-        this.finality = Objects.requireNonNull(finality, "finality");
-        this.signatures = Objects.requireNonNull(signatures, "signatures");
+        this.options = options;
+        this.verifiedBlocks = verifiedBlocks;
+    }
+
+    private LightClient changing(Consumer<Options> change) {
+        return new LightClient(trusted, options.with(change), verifiedBlocks);
     }
 
     /**
-     * Creates a client that trusts a genesis.
+     * Creates a client that trusts a genesis. If that has a single validator, the client rejects every proof as
+     * {@link Reason#ONE_SIGNER}; use a trust file instead, or {@link #acceptingOneSigner}.
      *
      * @param finality supplies the engine's certificate verifier for an epoch's parameters, such as
      *     {@code engine::finalityVerifier}
      */
     public static LightClient of(Genesis genesis, Function<Parameters, FinalityVerifier> finality) {
-        return at(Checkpoint.of(genesis), finality);
+        return at(Checkpoint.of(genesis), finality).changing(changed -> changed.refusesOneSigner = true);
     }
 
-    /** Creates a client that trusts a checkpoint; otherwise like {@link #of}. */
+    /**
+     * Creates a client that trusts a checkpoint, and the genesis for proofs from before the checkpoint's epoch. This is what
+     * {@link org.tallystick.api.TrustFile#lightClient} returns.
+     *
+     * @throws IllegalArgumentException if the checkpoint belongs to another ledger
+     */
+    @Experimental
+    public static LightClient of(
+            Genesis genesis, Checkpoint checkpoint, Function<Parameters, FinalityVerifier> finality) {
+        LightClient first = of(genesis, finality);
+        if (!checkpoint.chainId().equals(first.trusted.chainId())) {
+            throw new IllegalArgumentException("the checkpoint belongs to another ledger, " + checkpoint.chainId());
+        }
+        return first.movedTo(checkpoint).changing(changed -> changed.genesis = Optional.of(first.trusted));
+    }
+
+    /** Creates a client that trusts only a checkpoint, and so no proof from an earlier epoch; otherwise like {@link #of}. */
     public static LightClient at(Checkpoint checkpoint, Function<Parameters, FinalityVerifier> finality) {
-        return new LightClient(
-                checkpoint,
-                finality,
-                new Ed25519Verifier(),
-                Set.of(),
-                SystemRuntime.CLOCK,
-                false,
-                new VerifiedBlocks());
+        return new LightClient(checkpoint, new Options(finality), new VerifiedBlocks());
     }
 
     /**
@@ -114,22 +144,43 @@ public final class LightClient {
      * proof or its sender: replaced recovery keys can still sign a branch of their own epoch.
      */
     public LightClient acceptingRecoveries(Collection<Hash> ids) {
-        Set<Hash> all = new HashSet<>(accepted);
+        Set<Hash> all = new HashSet<>(options.recoveries);
         all.addAll(ids);
-        return new LightClient(trusted, finality, signatures, all, clock, requiresContinuity, new VerifiedBlocks());
+        return new LightClient(
+                trusted, options.with(changed -> changed.recoveries = Set.copyOf(all)), new VerifiedBlocks());
+    }
+
+    /**
+     * Returns a copy that accepts a proof which rests on the single validator of the genesis. The holder of that key can sign any
+     * history, even after the ledger has gained other validators.
+     */
+    public LightClient acceptingOneSigner() {
+        return changing(changed -> changed.refusesOneSigner = false);
+    }
+
+    /**
+     * Returns a copy that accepts a proof of history without a link to the trusted block. Such a proof does not show that
+     * anything is unchanged, unless the caller compares its root with one that it has kept, as in an anchor.
+     */
+    public LightClient acceptingUnlinkedHistory() {
+        return changing(changed -> changed.acceptsUnlinkedHistory = true);
+    }
+
+    /**
+     * Returns a copy for a verifier that has the chain. A proof of one of its blocks counts as linked, and a proof of another
+     * block at such a height is rejected.
+     *
+     * @param blocks returns the hash of the final block at a height, if it is known; called on the verifying thread
+     */
+    @Experimental
+    public LightClient knowing(LongFunction<Optional<Hash>> blocks) {
+        return changing(changed -> changed.chain = Objects.requireNonNull(blocks, "blocks"));
     }
 
     /** Returns a copy that trusts the given checkpoint instead. */
     public LightClient movedTo(Checkpoint checkpoint) {
         boolean advances = checkpoint.equals(trusted) || verifiedBlocks.contains(checkpoint);
-        return new LightClient(
-                checkpoint,
-                finality,
-                signatures,
-                accepted,
-                clock,
-                requiresContinuity,
-                advances ? verifiedBlocks : new VerifiedBlocks());
+        return new LightClient(checkpoint, options, advances ? verifiedBlocks : new VerifiedBlocks());
     }
 
     /**
@@ -137,17 +188,17 @@ public final class LightClient {
      * {@code ProofRequest.continuing}. A client that also moves to each result's checkpoint never accepts two branches of a fork.
      */
     public LightClient requiringContinuity() {
-        return new LightClient(trusted, finality, signatures, accepted, clock, true, verifiedBlocks);
+        return changing(changed -> changed.requiresContinuity = true);
     }
 
     /** Returns a copy that uses the given signature verifier. */
     public LightClient with(SignatureVerifier verifier) {
-        return new LightClient(trusted, finality, verifier, accepted, clock, requiresContinuity, verifiedBlocks);
+        return changing(changed -> changed.signatures = Objects.requireNonNull(verifier, "signatures"));
     }
 
     /** Returns a copy that uses the given clock. The clock is read only if the checkpoint has a trusting period. */
     public LightClient with(InstantSource time) {
-        return new LightClient(trusted, finality, signatures, accepted, time, requiresContinuity, verifiedBlocks);
+        return changing(changed -> changed.clock = Objects.requireNonNull(time, "clock"));
     }
 
     /** Returns a copy with a fixed clock, such as the time of the block in which a contract verifies a proof. */
@@ -176,9 +227,112 @@ public final class LightClient {
 
     private VerificationResult verify(Proof proof, List<RecoveryNotice> earlier) {
         try {
-            return verifyOrThrow(fromTrustedEpoch(proof), earlier);
+            Verified verified = isBeforeTrustedEpoch(proof)
+                    ? verifyFromGenesis(proof)
+                    : checkFrom(trusted, options.requiresContinuity).verify(proof, earlier);
+            if (!isKnown(proof.attested())) {
+                requireLinkedHistory(verified);
+                requireSeveralSigners(trusted);
+            }
+            verifiedBlocks.add(verified.proof(), verified.attested(), verified.subject());
+            return verified;
         } catch (InvalidProofException e) {
-            return new Rejected(e.reason, e.getMessage());
+            return new Rejected(e.reason(), e.getMessage());
+        }
+    }
+
+    private ProofCheck checkFrom(Checkpoint start, boolean requiresContinuity) {
+        return new ProofCheck(
+                start, options.finality, options.signatures, options.recoveries, options.clock, requiresContinuity);
+    }
+
+    /** Whether the genesis is trusted too, and the proof reaches neither the checkpoint's configuration nor a later one. */
+    private boolean isBeforeTrustedEpoch(Proof proof) {
+        long epoch = trusted.config().epoch();
+        return options.genesis.isPresent()
+                && epoch > 0
+                && proof.steps().stream().noneMatch(step -> step.next().epoch() > epoch)
+                && !proof.attested().configHash().equals(ConfigCodec.hash(trusted.config()));
+    }
+
+    private Verified verifyFromGenesis(Proof proof) throws InvalidProofException {
+        Checkpoint genesis = options.genesis.orElseThrow();
+        BlockHeader attested = proof.attested();
+        BlockHeader first = proof.steps().isEmpty() ? attested : proof.steps().get(0).last();
+        require(
+                !first.chainId().equals(genesis.chainId())
+                        || first.configHash().equals(ConfigCodec.hash(genesis.config())),
+                Reason.NOT_FROM_HERE,
+                "the proof starts neither at the genesis nor in the trusted epoch "
+                        + trusted.config().epoch() + "; request a new one");
+        boolean isKnown = isKnown(attested);
+        // A known block needs no signer to be honest still, so the genesis need not be recent.
+        Checkpoint start = isKnown ? new Checkpoint(genesis.chainId(), 0, Hash.ZERO, genesis.config()) : genesis;
+        Verified verified = checkFrom(start, false).verify(proof, List.of());
+        LedgerConfig attesting = verified.checkpoint().config();
+        if (!isKnown) {
+            require(
+                    attested.height() < trusted.height()
+                            && attesting.epoch() < trusted.config().epoch(),
+                    Reason.CONTRADICTION,
+                    "block " + attested.height() + " is attested in an epoch " + attesting.epoch()
+                            + " that does not lead to the trusted block " + trusted.height() + " of epoch "
+                            + trusted.config().epoch() + "; former validators have signed another history");
+            require(!options.requiresContinuity, Reason.NOT_LINKED, ProofCheck.notLinked(trusted));
+            if (!hasTrustedValidators(attesting.validators())) {
+                requireSeveralSigners(genesis);
+            }
+        }
+        return new Verified(
+                verified.proof(),
+                verified.attested(),
+                verified.subject(),
+                verified.attestors(),
+                trusted,
+                verified.recoveries());
+    }
+
+    private boolean hasTrustedValidators(ValidatorSet attesting) {
+        ValidatorSet current = trusted.config().validators();
+        return new ValidatorSet(current.epoch(), attesting.validators(), attesting.powers()).equals(current);
+    }
+
+    /** Whether a block is known to be final without its certificate. Rejects one that the verifier's own chain contradicts. */
+    private boolean isKnown(BlockHeader header) throws InvalidProofException {
+        Optional<Hash> known = header.height() == trusted.height() && !trusted.block().equals(Hash.ZERO)
+                ? Optional.of(trusted.block())
+                : options.chain.apply(header.height());
+        if (known.isEmpty() || !header.chainId().equals(trusted.chainId())) {
+            return false;
+        }
+        Hash hash = HeaderCodec.hash(header);
+        require(hash.equals(known.get()), Reason.CONTRADICTION, ProofCheck.twoBlocks(header.height(), hash, known.get()));
+        return true;
+    }
+
+    /** A proof of history is consistent with itself on any branch. Only a link ties it to what the verifier has seen. */
+    private void requireLinkedHistory(Verified verified) throws InvalidProofException {
+        require(
+                options.acceptsUnlinkedHistory
+                        || trusted.height() == 0
+                        || verified.isLinkedTo(trusted)
+                        || verified.proof().claims().stream().noneMatch(Claim.Continues.class::isInstance),
+                Reason.NOT_LINKED,
+                "the proof does not show that the history is unchanged since the trusted block; request the history of"
+                        + " height " + trusted.height());
+    }
+
+    private void requireSeveralSigners(Checkpoint start) throws InvalidProofException {
+        ValidatorSet validators = start.config().validators();
+        if (options.refusesOneSigner && start.block().equals(Hash.ZERO) && validators.size() == 1) {
+            throw new InvalidProofException(
+                    Reason.ONE_SIGNER,
+                    "the proof rests on " + validators.get(0).name() + " alone, the only validator of the genesis, "
+                            + (start.equals(trusted)
+                                    ? "which does not show whether the ledger has gained others; verify it with a"
+                                            + " member's current trust file"
+                                    : "and the ledger has other validators now; request a new proof")
+                            + ", or accept one signer explicitly");
         }
     }
 
@@ -199,7 +353,7 @@ public final class LightClient {
         // Epoch proofs only supply validators. They are not linked, so their blocks are neither trusted nor remembered.
         LightClient client = withoutMemory(trusted);
         List<RecoveryNotice> recoveries = new ArrayList<>();
-        while (client.trusted.config().epoch() < firstEpoch(proof)) {
+        while (client.trusted.config().epoch() < ProofCheck.firstEpoch(proof)) {
             VerificationResult result =
                     client.verify(source.since(client.trusted.config().epoch()));
             if (!(result instanceof Verified epochs)) {
@@ -212,12 +366,13 @@ public final class LightClient {
             client = withoutMemory(new Checkpoint(
                     trusted.chainId(), trusted.height(), trusted.block(), reached.config(), reached.trust()));
         }
-        return new LightClient(client.trusted, finality, signatures, accepted, clock, true, verifiedBlocks)
+        return new LightClient(client.trusted, options, verifiedBlocks)
+                .requiringContinuity()
                 .verify(proof, recoveries);
     }
 
     private LightClient withoutMemory(Checkpoint checkpoint) {
-        return new LightClient(checkpoint, finality, signatures, accepted, clock, false, new VerifiedBlocks());
+        return new LightClient(checkpoint, options.with(changed -> changed.requiresContinuity = false), new VerifiedBlocks());
     }
 
     /** Supplies epoch proofs, from a node or a gateway. */
@@ -230,265 +385,5 @@ public final class LightClient {
 
     private static Rejected unreadable(MalformedException cause) {
         return new Rejected(Reason.UNREADABLE, "not a readable proof: " + cause.getMessage());
-    }
-
-    /** Returns the epoch that a proof's first step claims to end; 0 if there is no step. */
-    private static long firstEpoch(Proof proof) {
-        return proof.steps().isEmpty() ? 0 : proof.steps().get(0).next().epoch() - 1;
-    }
-
-    /** Drops the steps before the trusted epoch, so that a proof from genesis also verifies from a later checkpoint. */
-    private Proof fromTrustedEpoch(Proof proof) {
-        long epoch = trusted.config().epoch();
-        List<EpochTransition> steps = proof.steps().stream()
-                .dropWhile(step -> step.next().epoch() > 0 && step.next().epoch() <= epoch)
-                .toList();
-        return new Proof(steps, proof.attested(), proof.certificate(), proof.ancestor(), proof.claims());
-    }
-
-    private Verified verifyOrThrow(Proof proof, List<RecoveryNotice> earlier) throws InvalidProofException {
-        Optional<Instant> now = trusted.trust().map(trust -> clock.instant());
-        if (now.isPresent()) {
-            checkTime(proof.attested(), now.get());
-        }
-        LedgerConfig config = trusted.config();
-        long height = config.epoch() == 0 ? 0 : -1;
-        require(
-                firstEpoch(proof) <= config.epoch()
-                        || proof.steps().get(0).last().configHash().equals(ConfigCodec.hash(config)),
-                Reason.NOT_FROM_HERE,
-                "the proof starts in epoch " + firstEpoch(proof) + ", but epoch " + config.epoch()
-                        + " is trusted; use a recent checkpoint, or advance with epoch proofs first");
-        List<RecoveryNotice> recoveries = new ArrayList<>(earlier);
-        for (EpochTransition step : proof.steps()) {
-            if (RecoveryCertificate.isRecoveryBlock(step.last())) {
-                recoveries.add(checkRecovery(step, config));
-            } else {
-                checkAttested(step.last(), step.certificate(), config);
-            }
-            config = follow(step, config, height);
-            height = step.last().height();
-        }
-        BlockHeader attested = proof.attested();
-        Hash hash = checkAttested(attested, proof.certificate(), config);
-        require(
-                attested.height() > height,
-                Reason.BAD_STEP,
-                "block " + attested.height() + " is not above the end of the epoch before it, " + height);
-        Hash subject = hash;
-        if (proof.ancestor().isPresent()) {
-            subject = checkAncestor(proof.ancestor().get(), attested);
-        }
-        ClaimCheck claims = new ClaimCheck(proof);
-        for (Claim claim : proof.claims()) {
-            claims.check(claim);
-        }
-        checkContinuity(proof);
-        for (RecoveryNotice recovery : recoveries) {
-            require(
-                    accepted.contains(recovery.id()),
-                    Reason.RECOVERY_NOT_ACCEPTED,
-                    "the proof depends on the " + recovery.describe()
-                            + "; former governors can also sign a recovery, so accept it only if the current governors"
-                            + " confirm its id");
-        }
-        verifiedBlocks.add(proof, hash, subject);
-        return new Verified(
-                proof,
-                hash,
-                subject,
-                attestors(config, proof.certificate()),
-                newer(attested, hash, config, now),
-                recoveries);
-    }
-
-    /** Expiry depends only on the trusted checkpoint and the clock, because the signers control a proof's timestamps. */
-    private void checkTime(BlockHeader attested, Instant now) throws InvalidProofException {
-        require(
-                !trusted.isExpiredAt(now),
-                Reason.EXPIRED,
-                "the trusted " + (trusted.height() == 0 ? "genesis" : "checkpoint at block " + trusted.height())
-                        + " expired at " + trusted.expiry().orElseThrow() + ", and its validators may have unbonded;"
-                        + " take a recent checkpoint from your own node or a member that you trust");
-        require(
-                attested.timestamp() <= now.plus(MAX_CLOCK_DRIFT).toEpochMilli(),
-                Reason.FROM_THE_FUTURE,
-                "block " + attested.height() + " is dated " + Instant.ofEpochMilli(attested.timestamp())
-                        + ", but it is " + now + " here; check this clock");
-    }
-
-    /** The new trusting period starts at the block timestamp, capped at the current time. */
-    private Checkpoint newer(BlockHeader attested, Hash hash, LedgerConfig config, Optional<Instant> now) {
-        if (attested.height() <= trusted.height()) {
-            return trusted;
-        }
-        Optional<Checkpoint.Trust> renewed = trusted.trust().map(trust -> {
-            long since = Math.min(attested.timestamp(), now.orElseThrow().toEpochMilli());
-            return new Checkpoint.Trust(Instant.ofEpochMilli(since), trust.period());
-        });
-        return new Checkpoint(trusted.chainId(), attested.height(), hash, config, renewed);
-    }
-
-    /** Checks that the block is final and belongs to this ledger and epoch; returns its hash. */
-    private Hash checkAttested(BlockHeader header, Bytes certificate, LedgerConfig config)
-            throws InvalidProofException {
-        Hash hash = HeaderCodec.hash(header);
-        checkBelongs(header, config);
-        require(
-                !RecoveryCertificate.isRecoveryBlock(header),
-                Reason.BAD_CERTIFICATE,
-                "block " + header.height() + " is a recovery block, which validators do not certify; use a later one");
-        ValidatorSet validators = config.validators();
-        FinalityVerifier judge = finality.apply(config.parameters());
-        require(
-                judge.supportsLightClients(),
-                Reason.BAD_CERTIFICATE,
-                "this ledger's consensus engine does not support light clients");
-        require(
-                judge.isFinal(trusted.chainId(), validators, header, hash, certificate, signatures),
-                Reason.BAD_CERTIFICATE,
-                "the certificate does not show that block " + header.height() + ", " + hash
-                        + ", is final: the header or certificate was modified, or too few validators of epoch "
-                        + config.epoch() + " have signed it");
-        checkAgainstTrusted(header.height(), hash);
-        return hash;
-    }
-
-    private void checkBelongs(BlockHeader header, LedgerConfig config) throws InvalidProofException {
-        require(
-                header.chainId().equals(trusted.chainId()),
-                Reason.OTHER_LEDGER,
-                "the proof is about the ledger " + header.chainId() + ", not " + trusted.chainId());
-        require(
-                header.configHash().equals(ConfigCodec.hash(config)),
-                Reason.NOT_FROM_HERE,
-                "block " + header.height() + " belongs to another configuration than the one trusted for it, of epoch "
-                        + config.epoch() + "; a proof must lead there from what is trusted, epoch "
-                        + trusted.config().epoch());
-    }
-
-    /**
-     * Verifies a recovery. The epoch's governors sign the base block and what follows it; the rest of the header is attested by
-     * the validators that build on it.
-     */
-    private RecoveryNotice checkRecovery(EpochTransition step, LedgerConfig config) throws InvalidProofException {
-        BlockHeader header = step.last();
-        checkBelongs(header, config);
-        require(
-                config.governance().isPresent(),
-                Reason.BAD_CERTIFICATE,
-                "block " + header.height() + " is a governance recovery, but this ledger has no governors");
-        Governance governance = config.governance().orElseThrow();
-        RecoveryCertificate certificate = read(step);
-        RecoveryStatement statement = certificate.statement();
-        boolean same = statement.height() == header.height() - 1
-                && statement.block().equals(header.parent())
-                && statement.timestamp() == header.timestamp()
-                && statement.config().equals(step.next());
-        require(
-                same && certificate.isValid(trusted.chainId(), governance, signatures),
-                Reason.BAD_CERTIFICATE,
-                "the certificate does not prove a governance recovery with block " + header.height());
-        boolean above = config.epoch() != trusted.config().epoch()
-                || trusted.height() < statement.height()
-                || (trusted.height() == statement.height()
-                        && (trusted.block().equals(Hash.ZERO) || trusted.block().equals(statement.block())));
-        require(
-                above,
-                Reason.CONTRADICTION,
-                "the governors recovered the ledger from block " + statement.height() + " " + statement.block()
-                        + ", but block " + trusted.height() + " " + trusted.block() + " is trusted");
-        return RecoveryNotice.of(trusted.chainId(), certificate, governance);
-    }
-
-    private static RecoveryCertificate read(EpochTransition step) throws InvalidProofException {
-        try {
-            return RecoveryCertificate.decode(step.certificate());
-        } catch (MalformedException e) {
-            throw new InvalidProofException(
-                    Reason.BAD_CERTIFICATE,
-                    "there is no valid recovery certificate for block "
-                            + step.last().height());
-        }
-    }
-
-    private void checkContinuity(Proof proof) throws InvalidProofException {
-        Optional<Hash> shown = proof.blockAt(trusted.height());
-        if (shown.isPresent()) {
-            checkAgainstTrusted(trusted.height(), shown.get());
-        }
-        require(
-                !requiresContinuity || shown.isPresent() || trusted.height() == 0,
-                Reason.NOT_LINKED,
-                "the proof does not show that it continues the trusted block; request it with a link to height "
-                        + trusted.height());
-    }
-
-    private void checkAgainstTrusted(long height, Hash hash) throws InvalidProofException {
-        boolean same = trusted.block().equals(Hash.ZERO) || trusted.block().equals(hash);
-        require(
-                same || height != trusted.height(),
-                Reason.CONTRADICTION,
-                "two blocks are attested at height " + height + ": " + hash + " by this proof, and " + trusted.block()
-                        + ", which is trusted; keep both as evidence of equivocation");
-    }
-
-    /** Returns the configuration that takes effect after an epoch's attested last block. */
-    private LedgerConfig follow(EpochTransition step, LedgerConfig before, long above) throws InvalidProofException {
-        BlockHeader last = step.last();
-        LedgerConfig next = step.next();
-        require(
-                last.height() > above,
-                Reason.BAD_STEP,
-                "the end of epoch " + before.epoch() + ", block " + last.height() + ", is not above block " + above);
-        require(
-                before.epoch() != trusted.config().epoch() || last.height() >= trusted.height(),
-                Reason.CONTRADICTION,
-                "epoch " + before.epoch() + " ended with block " + last.height() + " by this proof, but block "
-                        + trusted.height() + " of it is trusted");
-        require(
-                last.nextConfigHash().equals(ConfigCodec.hash(next)),
-                Reason.BAD_STEP,
-                "block " + last.height() + " does not name the validators and parameters given for the epoch after "
-                        + before.epoch());
-        require(
-                next.epoch() == before.epoch() + 1,
-                Reason.BAD_STEP,
-                "the epoch after " + before.epoch() + " is not " + next.epoch());
-        return next;
-    }
-
-    private static Hash checkAncestor(Ancestor ancestor, BlockHeader attested) throws InvalidProofException {
-        Hash hash = HeaderCodec.hash(ancestor.header());
-        require(
-                ClaimCheck.isAncestor(hash, ancestor, attested),
-                Reason.BAD_ANCESTOR,
-                "block " + ancestor.header().height() + ", " + hash + ", is not proven to be an ancestor of block "
-                        + attested.height());
-        return hash;
-    }
-
-    private List<Validator> attestors(LedgerConfig config, Bytes certificate) {
-        return finality.apply(config.parameters()).signers(trusted.chainId(), config.validators(), certificate).stream()
-                .map(config.validators()::get)
-                .toList();
-    }
-
-    static void require(boolean condition, Reason reason, String otherwise) throws InvalidProofException {
-        if (!condition) {
-            throw new InvalidProofException(reason, otherwise);
-        }
-    }
-
-    /** Aborts verification; never escapes this package. */
-    static final class InvalidProofException extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        private final Reason reason;
-
-        InvalidProofException(Reason reason, String message) {
-            super(message, null, false, false);
-            this.reason = reason;
-        }
     }
 }

@@ -46,6 +46,14 @@ public sealed interface VerificationResult {
         }
 
         /**
+         * Returns whether the proof shows that its chain contains a checkpoint's block, such as {@link LightClient#trusted()}.
+         * Otherwise its signers have attested it, but it may be on another branch than the checkpoint.
+         */
+        public boolean isLinkedTo(Checkpoint trusted) {
+            return proof.blockAt(trusted.height()).equals(Optional.of(trusted.block()));
+        }
+
+        /**
          * Returns the first of the successful {@link #calls}. Empty if the proof has a different subject, the call reverted or
          * failed, or the proof omits its receipt; such calls are available from {@link Proof#claims}.
          */
@@ -146,11 +154,13 @@ public sealed interface VerificationResult {
         BAD_CLAIM,
         /** The attested block conflicts with the trusted one: the chain has forked, or the trusted block is not on it. */
         CONTRADICTION,
-        /** The client requires continuity, and the proof has no link to the trusted block. */
+        /** The proof has no link to the trusted block, although it is of the history or the client requires continuity. */
         NOT_LINKED,
         /** The checkpoint's trusting period has expired; a recent checkpoint is required. */
         EXPIRED,
         /** The attested block's timestamp is too far ahead of the client's clock. Checked only if there is a trusting period. */
-        FROM_THE_FUTURE
+        FROM_THE_FUTURE,
+        /** The proof rests on the single validator of a genesis, and nothing shows that the ledger still has only that one. */
+        ONE_SIGNER
     }
 }

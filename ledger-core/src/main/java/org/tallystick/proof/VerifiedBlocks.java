@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.tallystick.model.Hash;
-import org.tallystick.proof.LightClient.InvalidProofException;
+import org.tallystick.proof.ProofCheck.InvalidProofException;
 import org.tallystick.proof.VerificationResult.Reason;
 
 /** The hashes of the blocks that a light client has verified most recently. Thread-safe. */

@@ -29,7 +29,6 @@ import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitResult;
-import org.tallystick.codec.ConfigCodec;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.crypto.PrivateKey;
@@ -52,10 +51,8 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
-import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.SignedTransaction;
-import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
 
@@ -78,6 +75,7 @@ final class LedgerNode implements Ledger {
     private final NodeChain chain;
     private final NodeGovernance governance;
     private final NodeOperations operations;
+    private final NodeProofs proofs;
     private final BiFunction<LedgerClient, AccountClient, AccountClient> accountDecorator;
 
     LedgerNode(LedgerParts ledgerParts, BiFunction<LedgerClient, AccountClient, AccountClient> accountDecorator) {
@@ -92,6 +90,7 @@ final class LedgerNode implements Ledger {
         this.chain = new NodeChain(ledgerParts);
         this.governance = new NodeGovernance(this, ledgerParts);
         this.operations = new NodeOperations(this, ledgerParts);
+        this.proofs = new NodeProofs(this, ledgerParts);
         this.signing = new NodeSigningBackend(this, () -> parts().clock(), new AutomaticAdmission(this, ledgerParts));
         this.lanes = new AccountLanes(signing, context.retryDelays());
     }
@@ -245,35 +244,17 @@ final class LedgerNode implements Ledger {
 
     @Override
     public CompletableFuture<ProofResult> prove(ProofRequest request) {
-        Objects.requireNonNull(request, "request");
-        return requests.readLatest(parts -> parts.queries().prove(request));
+        return proofs.prove(Objects.requireNonNull(request, "request"));
     }
 
     @Override
     public CompletableFuture<VerificationResult.Verified> proveAndVerify(ProofRequest request) {
-        // The node's own checkpoint needs no epoch transitions, but it can attest nothing until its epoch has a block.
-        Checkpoint own = governance.checkpoint();
-        Hash attesting = parts().chain().head().header().configHash();
-        LightClient client = attesting.equals(ConfigCodec.hash(own.config())) ? lightClientAt(own) : lightClient();
-        long epoch = client.trusted().config().epoch();
-        return prove(request.since(epoch).linking()).thenApply(result -> {
-            VerificationResult verdict = client.verify(result.resultOrThrow());
-            if (verdict instanceof VerificationResult.Rejected rejected) {
-                throw new LedgerException("the proof is invalid, " + rejected.reason() + ": " + rejected.message());
-            }
-            return (VerificationResult.Verified) verdict;
-        });
+        return proofs.proveAndVerify(request);
     }
 
     @Override
     public LightClient lightClient() {
-        return lightClientAt(
-                genesis().trustingPeriod().isPresent() ? governance.checkpoint() : Checkpoint.of(genesis()));
-    }
-
-    private LightClient lightClientAt(Checkpoint trusted) {
-        return LightClient.at(trusted, context.config.engine()::finalityVerifier)
-                .with(this::now);
+        return proofs.lightClient();
     }
 
     @Override

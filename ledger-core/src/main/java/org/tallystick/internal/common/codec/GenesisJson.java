@@ -81,6 +81,9 @@ public final class GenesisJson {
     private static final String TIME_ZONE = "time_zone";
     private static final String KEY_LIFETIME = "idempotency_key_lifetime_ms";
 
+    /** The member that makes a genesis text a trust file. */
+    public static final String CHECKPOINT = "checkpoint";
+
     private static final String PEERS = "peers";
     private static final Pattern ADDRESS =
             Pattern.compile("(?:[\\w.-]{1,253}|\\[[0-9A-Fa-f:.]{2,45}]):([1-9][0-9]{0,4})");
@@ -150,7 +153,12 @@ public final class GenesisJson {
 
     /** As {@link #print(Genesis)}, with bootstrap peers. */
     public static String print(Genesis genesis, List<String> peers) {
-        return GenesisPrinter.print(genesis, peers);
+        return print(genesis, peers, Optional.empty());
+    }
+
+    /** As {@link #print(Genesis, List)}, with the encoded checkpoint of a trust file. */
+    public static String print(Genesis genesis, List<String> peers, Optional<Bytes> checkpoint) {
+        return GenesisPrinter.print(genesis, peers, checkpoint);
     }
 
     /** Returns the lowest format version that can represent the genesis. */
@@ -167,8 +175,10 @@ public final class GenesisJson {
         long version = format == null ? FORMAT : format.number(FORMAT, WITH_ECONOMY);
         boolean governed = version == WITH_ECONOMY ? root.members().containsKey("governance") : version == GOVERNED;
         Set<String> names = governed ? GOVERNED_GENESIS : GENESIS;
-        if (root.members().containsKey(PEERS)) {
-            names = with(names, PEERS);
+        for (String optional : List.of(PEERS, CHECKPOINT)) {
+            if (root.members().containsKey(optional)) {
+                names = with(names, optional);
+            }
         }
         Map<String, JsonNode> in = root.object(version == WITH_ECONOMY ? with(names, "economy") : names);
         ValidatorSet validators = validators(in.get("validators"));

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.tallystick.codec.JsonText;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractRef;
@@ -19,7 +20,7 @@ import org.tallystick.model.ValidatorSet;
 final class GenesisPrinter {
     private GenesisPrinter() {}
 
-    static String print(Genesis genesis, List<String> peers) {
+    static String print(Genesis genesis, List<String> peers, Optional<Bytes> checkpoint) {
         Map<String, Object> all = object(
                 "format", GenesisJson.formatOf(genesis),
                 "network", genesis.network(),
@@ -46,6 +47,7 @@ final class GenesisPrinter {
                         .toList());
         genesis.governance().ifPresent(governance -> all.put("governance", governance(governance)));
         genesis.economy().ifPresent(economy -> all.put("economy", EconomyJson.print(economy)));
+        checkpoint.ifPresent(encoded -> all.put(GenesisJson.CHECKPOINT, encoded.toHex()));
         String text = JsonText.print(all);
         int size = Bytes.utf8(text).size();
         if (size > GenesisJson.MAX_BYTES) {

@@ -104,6 +104,7 @@ record SnapshotTrust(ChainSynchronizer.Dependencies tools, BlockState head) impl
 
     private LightClient client(Checkpoint trusted) {
         return LightClient.at(trusted, tools.finality())
+                .acceptingUnlinkedHistory() // rejection() compares the root
                 .with(tools.signatures())
                 .with(() -> Instant.ofEpochMilli(tools.runtime().wallClockMillis()));
     }
