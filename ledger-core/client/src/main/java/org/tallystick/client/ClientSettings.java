@@ -26,6 +26,7 @@ record ClientSettings(
         List<Hash> recoveries,
         List<ConsensusEngine> engines,
         boolean trustsGateways,
+        boolean verifiesReads,
         boolean allowsStaleReads,
         Function<URI, Map<String, String>> headers,
         int lanes,

@@ -39,6 +39,7 @@ import org.tallystick.api.QueryFailedException;
 import org.tallystick.api.QueryResult;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.api.TransactionStatus;
+import org.tallystick.api.TrustFile;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
@@ -108,6 +109,15 @@ public final class RemoteLedger implements LedgerClient {
                 session.settings().contracts(), () -> session.description().schemas(), session::replaceDescription);
         this.proofs = new RemoteProofs(session);
         this.signing = new RemoteSigningBackend(session, proofs, codecs);
+    }
+
+    /**
+     * Returns a builder for the ledger of a trust file, which verifies from the file's checkpoint. A genesis file has none, and is
+     * equivalent to its chain id. Get the file from a member, not from a gateway.
+     */
+    public static Builder builder(TrustFile trust) {
+        Builder builder = builder(trust.checkpoint().chainId());
+        return trust.hasCheckpoint() ? builder.checkpoint(trust.checkpoint()) : builder;
     }
 
     /** Returns a builder for the ledger with a chain id. Get the id from the ledger's operator, not from a gateway. */
@@ -418,6 +428,7 @@ public final class RemoteLedger implements LedgerClient {
         private Optional<SSLContext> tls = Optional.empty();
         private Optional<Checkpoint> checkpoint = Optional.empty();
         private boolean trustsGateways;
+        private boolean verifiesReads = true;
         private boolean allowsStaleReads;
         private Function<URI, Map<String, String>> headers = gateway -> Map.of();
         private int lanes = 128;
@@ -524,10 +535,19 @@ public final class RemoteLedger implements LedgerClient {
         /**
          * Believes what a gateway says about a write, without a proof. A refusal is then a rejection instead of an indeterminate
          * result. A dishonest gateway can forge an outcome, or have a call executed twice. Meant for your own gateways, and
-         * required for writes to a ledger without proofs, such as one with proof of work.
+         * required for writes to a ledger without proofs, such as one with proof of work. Implies {@link #unverifiedReads}.
          */
         public Builder trustGateways() {
             trustsGateways = true;
+            return unverifiedReads();
+        }
+
+        /**
+         * Believes a gateway's answer to a query, and so to every read of a log or a store, without a proof. A dishonest gateway
+         * can then forge an answer, or replay an old one. Writes and {@link RemoteLedger#proveAndVerify} are still verified.
+         */
+        public Builder unverifiedReads() {
+            verifiesReads = false;
             return this;
         }
 
@@ -623,6 +643,7 @@ public final class RemoteLedger implements LedgerClient {
                     List.copyOf(recoveries),
                     List.copyOf(engines),
                     trustsGateways,
+                    verifiesReads,
                     allowsStaleReads,
                     headers,
                     lanes,
