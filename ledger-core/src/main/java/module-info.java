@@ -149,6 +149,7 @@ module org.tallystick.core {
             org.tallystick.node,
             org.tallystick.testkit;
     exports org.tallystick.internal.node.chain to
+            org.tallystick.client,
             org.tallystick.testkit;
     exports org.tallystick.internal.node.fees to
             org.tallystick.testkit;

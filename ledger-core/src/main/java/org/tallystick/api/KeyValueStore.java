@@ -217,7 +217,7 @@ public final class KeyValueStore {
 
     /**
      * Creates a proof of a key's current value or of its absence, which anyone can {@linkplain KeyValueProof#verify verify}
-     * offline. Does not verify it.
+     * offline. A remote client has verified it already, as it does other reads.
      *
      * @return fails with {@link LedgerException} if no proof is available
      */

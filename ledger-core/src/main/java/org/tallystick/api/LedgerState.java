@@ -71,6 +71,17 @@ public interface LedgerState extends ContractCodecs, QueryClient {
     QueryClient asReader(AccountId reader);
 
     /**
+     * Runs a query {@linkplain #asReader as a reader}, and proves the state that it has read. The proof discloses that state,
+     * whatever access control the query applies.
+     *
+     * @param request made by {@link ProofRequest#answer}
+     * @param furtherKeys are proven too, for a verifier whose version of the contract reads them
+     */
+    @Experimental
+    CompletableFuture<ProvenQuery> proveQuery(
+            AccountId reader, ProofRequest request, List<ProofRequest.Subject.ValueOf> furtherKeys);
+
+    /**
      * Returns a client for the state after an earlier block, which this node's {@link Retention} must cover. Its results cannot
      * be proven: proofs cover only the current state.
      *

@@ -349,7 +349,9 @@ public final class ContractCodec {
         return requireRequestSize(query, queries.encode(query));
     }
 
-    Query<?> query(Bytes encoded) throws MalformedException {
+    /** Decodes a query. */
+    @Experimental
+    public Query<?> query(Bytes encoded) throws MalformedException {
         Query<?> query = (Query<?>) queries.decode(encoded);
         requireReceivedSize(query, encoded);
         return query;

@@ -1,8 +1,10 @@
 package org.tallystick.proof;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
@@ -11,6 +13,9 @@ import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.internal.common.contract.proven.ProvablePages;
+import org.tallystick.internal.common.contract.proven.ProvenState;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Outcome;
@@ -109,7 +114,8 @@ public sealed interface VerificationResult {
         }
 
         /**
-         * Evaluates a query against the proven state.
+         * Evaluates a query against the proven state. A page of a log or a store is shorter than its limit if more would not
+         * fit in a proof; continue from its {@code next}.
          *
          * @param contract the contract, as deployed on the ledger
          * @param others the other contracts that it queries
@@ -117,7 +123,37 @@ public sealed interface VerificationResult {
          * @throws LedgerException if the proof was generated for another query
          */
         public <R> R answer(RecordContract contract, Query<R> query, RecordContract... others) throws ContractRevert {
-            return contract.answer(query, new ProvenState(proof, contract.id(), List.of(others)));
+            ProvenState state = new ProvenState(
+                    this::provenValue, type -> declaring(type, contract, others), contract.id(), Optional.empty());
+            Iterator<Query<R>> candidates = ProvablePages.candidates(query).iterator();
+            while (true) {
+                try {
+                    return contract.answer(candidates.next(), state);
+                } catch (LedgerException unproven) {
+                    if (!candidates.hasNext()) {
+                        throw unproven;
+                    }
+                }
+            }
+        }
+
+        private Optional<Bytes> provenValue(String space, Bytes key) {
+            for (Claim claim : proof.claims()) {
+                if (claim instanceof Claim.Held held
+                        && held.space().equals(space)
+                        && held.key().equals(key)) {
+                    return held.value();
+                }
+            }
+            throw new LedgerException("the proof lacks state values that the query needs");
+        }
+
+        private static RecordContract declaring(Class<?> query, RecordContract contract, RecordContract[] others) {
+            return Stream.concat(Stream.of(others), Stream.of(contract))
+                    .filter(candidate -> candidate.codec().types().contains(query))
+                    .findFirst()
+                    .orElseThrow(
+                            () -> new LedgerException("the query also needs the contract with " + query.getName()));
         }
     }
 

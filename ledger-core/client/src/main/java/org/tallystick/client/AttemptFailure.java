@@ -163,6 +163,11 @@ final class AttemptFailure extends Exception {
         return status == 429 || reason.equals("BUSY");
     }
 
+    /** Whether the client lacks a scope. */
+    boolean isDenied() {
+        return status == 403 || reason.equals("NO_STATEMENT");
+    }
+
     /** Returns the same failure as one that is retried. */
     AttemptFailure asUnavailable() {
         return new AttemptFailure(Kind.UNAVAILABLE, reason, getMessage(), status, delivery, retryAfter);

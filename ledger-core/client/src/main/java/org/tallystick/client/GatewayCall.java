@@ -1,5 +1,6 @@
 package org.tallystick.client;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -28,8 +29,12 @@ record GatewayCall<T>(
     /** Enough for the largest receipt, with its proof. */
     static final int SMALL_RESPONSE_BYTES = 4 << 20;
 
-    /** A request body. */
-    record Payload(String mediaType, Bytes bytes) {
+    /** A request body, and the headers that go with it. */
+    record Payload(String mediaType, Bytes bytes, Map<String, String> headers) {
+        Payload(String mediaType, Bytes bytes) {
+            this(mediaType, bytes, Map.of());
+        }
+
         static Payload binary(Bytes bytes) {
             return new Payload("application/octet-stream", bytes);
         }
@@ -81,6 +86,12 @@ record GatewayCall<T>(
     /** Returns a copy that accepts the largest response. */
     GatewayCall<T> large() {
         return new GatewayCall<>(path, content, WireCodec.MAX_RESPONSE_BYTES, decoder, isConclusive, onFailure);
+    }
+
+    /** Returns a copy of a POST request with one header of its own. */
+    GatewayCall<T> withHeader(String name, String value) {
+        Optional<Payload> payload = content.map(body -> new Payload(body.mediaType(), body.bytes(), Map.of(name, value)));
+        return new GatewayCall<>(path, payload, maxBytes, decoder, isConclusive, onFailure);
     }
 
     GatewayCall<T> conclusiveIf(Predicate<T> condition) {

@@ -81,6 +81,7 @@ final class GatewayEndpoint {
         if (requiresSync) {
             request.header(WireCodec.REQUIRE_SYNC_HEADER, "true");
         }
+        content.ifPresent(payload -> payload.headers().forEach(request::header));
         content.ifPresent(payload -> request.header("content-type", payload.mediaType())
                 .POST(HttpRequest.BodyPublishers.ofByteArray(payload.bytes().toArray())));
         return request.build();

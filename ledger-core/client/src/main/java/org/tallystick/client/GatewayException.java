@@ -13,6 +13,8 @@ import org.tallystick.model.LedgerException;
 public final class GatewayException extends LedgerException {
     private static final long serialVersionUID = 1L;
 
+    static final String UNVERIFIABLE = "UNVERIFIABLE";
+
     private final String reason;
     private final boolean isRetryable;
 
@@ -22,9 +24,28 @@ public final class GatewayException extends LedgerException {
         this.isRetryable = isRetryable;
     }
 
+    /** The failure of a read that cannot be proven. */
+    static GatewayException unprovable(String reason, String why, boolean isRetryable) {
+        return new GatewayException(
+                reason,
+                "the read cannot be verified: " + why
+                        + ". To believe a gateway's answers without a proof, see RemoteLedger.Builder.unverifiedReads()",
+                isRetryable);
+    }
+
+    /** The failure of a client that has valid proofs of two branches. */
+    static GatewayException fork(String evidence) {
+        return new GatewayException(
+                "FORK",
+                "the gateways prove different branches of the ledger: " + evidence
+                        + "; build the client from a member's current trust file, with RemoteLedger.builder",
+                false);
+    }
+
     /**
      * Returns the code of the last failure: a gateway's own, such as {@code MissingRole} or {@code BEHIND}, or one of
-     * {@code UNREACHABLE}, {@code TIMEOUT}, {@code WRONG_CHAIN}, {@code INVALID_RESPONSE} and {@code UNVERIFIABLE}.
+     * {@code UNREACHABLE}, {@code TIMEOUT}, {@code WRONG_CHAIN}, {@code INVALID_RESPONSE}, {@code UNVERIFIABLE} and
+     * {@code FORK}.
      */
     public String reason() {
         return reason;

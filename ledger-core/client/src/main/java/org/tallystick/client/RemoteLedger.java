@@ -41,7 +41,6 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.api.TransactionStatus;
 import org.tallystick.api.TrustFile;
 import org.tallystick.codec.AccountCodec;
-import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
@@ -74,7 +73,7 @@ import org.tallystick.support.internal.Throwables;
  * A {@link LedgerClient} for an application without a node. It uses a ledger through one or more HTTP gateways.
  *
  * <pre>{@code
- * try (RemoteLedger ledger = RemoteLedger.builder(chainId)
+ * try (RemoteLedger ledger = RemoteLedger.builder(TrustFile.load(Path.of("trust.json")))
  *         .gateways("https://one.example.org", "https://two.example.org")
  *         .signIn(key)
  *         .connect()) {
@@ -82,8 +81,9 @@ import org.tallystick.support.internal.Throwables;
  * }
  * }</pre>
  *
- * <p>Keys stay in this process. The outcome of a write and the result of {@link #proveAndVerify} are verified, so they hold even if
- * a gateway lies. Other reads and subscriptions assume an honest gateway. They never go back in time, and never come from a node
+ * <p>Keys stay in this process. The outcomes of writes and the answers of queries, and so reads of logs and stores, are verified:
+ * they hold even if a gateway lies. Streams, histories, as-of reads and statuses have no proofs, and assume an honest gateway.
+ * Reads never go back in time, and never come from a node
  * that knows it is cut off or behind. A request fails with {@link GatewayException} if no gateway serves it.
  *
  * <p>At most 256 submissions and 32 reads are in flight, on as many connections. Up to 20,000 more of each wait.
@@ -94,8 +94,9 @@ import org.tallystick.support.internal.Throwables;
  */
 public final class RemoteLedger implements LedgerClient {
     private final GatewaySession session;
-    private final ContractCodecs codecs;
+    private final DiscoveredCodecs codecs;
     private final RemoteProofs proofs;
+    private final RemoteQueries queries;
     private final RemoteSigningBackend signing;
     private final Map<Object, SubscriptionGroup<?>> subscriptions = new ConcurrentHashMap<>();
     private final AtomicLong queuedEventBytes = new AtomicLong();
@@ -108,6 +109,7 @@ public final class RemoteLedger implements LedgerClient {
         this.codecs = new DiscoveredCodecs(
                 session.settings().contracts(), () -> session.description().schemas(), session::replaceDescription);
         this.proofs = new RemoteProofs(session);
+        this.queries = new RemoteQueries(session, proofs, codecs);
         this.signing = new RemoteSigningBackend(session, proofs, codecs);
     }
 
@@ -120,7 +122,11 @@ public final class RemoteLedger implements LedgerClient {
         return trust.hasCheckpoint() ? builder.checkpoint(trust.checkpoint()) : builder;
     }
 
-    /** Returns a builder for the ledger with a chain id. Get the id from the ledger's operator, not from a gateway. */
+    /**
+     * Returns a builder for the ledger with a chain id. Get the id from the ledger's operator, not from a gateway. Prefer
+     * {@link #builder(TrustFile)}: with only an id, the client cannot tell the ledger from a branch that its first validators
+     * have signed. It fails if the gateways that respond at its first use prove different branches.
+     */
     public static Builder builder(Hash chainId) {
         HostLibrary.BOUNCY_CASTLE.require();
         return new Builder(Objects.requireNonNull(chainId, "chainId"));
@@ -238,14 +244,16 @@ public final class RemoteLedger implements LedgerClient {
      * {@inheritDoc}
      *
      * <p>The contract sees the signed-in account as its {@linkplain org.tallystick.contract.StateReader#reader() reader}.
+     *
+     * <p>The client runs the query with its own contract class, over proven state that is no older than any block which it has
+     * verified. It accepts the answer or the revert if the gateway reports the same, so the ledger may run another version. A page
+     * of a log or a store may be shorter than its limit. A query that cannot be proven fails with {@link GatewayException},
+     * unless the client has {@link Builder#unverifiedReads}.
      */
     @Override
     public <R> CompletableFuture<R> query(Query<R> query) {
-        ContractCodec codec = codecs.codec(query.getClass());
-        String path = "queries/" + codec.id() + "/" + query.getClass().getSimpleName();
-        return read(GatewayCall.post(path, codec.encode(query), (in, context) -> WireCodec.readQueryResult(in))
-                        .large()
-                        .conclusiveIf(RemoteLedger::isConclusive))
+        Supplier<CompletableFuture<QueryResult>> read = queries.prepare(query);
+        return session.forApplication(() -> read.get().exceptionallyCompose(RemoteLedger::asOnANode))
                 .thenApply(result -> result.answerTo(query, codecs));
     }
 
@@ -288,12 +296,6 @@ public final class RemoteLedger implements LedgerClient {
 
     private static String pathOf(HistoryQuery<?> query) {
         return "history/" + query.contract() + "/" + URLEncoder.encode(query.table(), StandardCharsets.UTF_8);
-    }
-
-    /** A gateway also reports a query that is too slow as out of resources, and another may be faster. */
-    private static boolean isConclusive(QueryResult result) {
-        return !(result instanceof QueryResult.Reverted reverted
-                && reverted.code().equals("out-of-resources"));
     }
 
     private <T> CompletableFuture<T> read(GatewayCall<T> call) {
@@ -375,6 +377,12 @@ public final class RemoteLedger implements LedgerClient {
                 new RetryDelays(session.runtime(), session.dispatcher()));
     }
 
+    /**
+     * {@inheritDoc}
+     *
+     * <p>A proof of state is verified like a {@linkplain #query query}, and still starts at the request's epoch. Proofs of state and
+     * of the history also link up to two blocks that the client has verified, so their requests may have that many links fewer.
+     */
     @Override
     public CompletableFuture<ProofResult> prove(ProofRequest request) {
         Objects.requireNonNull(request, "request");
@@ -393,12 +401,19 @@ public final class RemoteLedger implements LedgerClient {
         return session.forApplication(() -> proofs.proveAndVerify(request));
     }
 
+    /**
+     * {@inheritDoc}
+     *
+     * <p>A client without a checkpoint first blocks to ask each gateway for its latest block, for up to a third of the timeout.
+     *
+     * @throws GatewayException if they prove different branches
+     */
     @Override
     public LightClient lightClient() {
         return proofs.lightClient();
     }
 
-    /** Returns the latest block that this client has verified. Store it, and pass it to {@link Builder#checkpoint} after a restart. */
+    /** Returns the latest block that this client has verified. To continue from it after a restart, save {@link #trust}. */
     public Checkpoint checkpoint() {
         return proofs.checkpoint();
     }
@@ -499,7 +514,7 @@ public final class RemoteLedger implements LedgerClient {
         /**
          * Registers a contract's records. Needed only if the contract has no constructor without parameters, if it has
          * {@linkplain org.tallystick.contract.RecordGroups record groups}, or to decode its events in the result of a call to
-         * another contract.
+         * another contract. The client verifies queries with this instance, so give it the settings that the ledger has.
          */
         public Builder contract(RecordContract contract) {
             contracts.add(Objects.requireNonNull(contract, "contract"));

@@ -1,30 +1,40 @@
 package org.tallystick.client;
 
 import java.io.IOException;
-import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofRequest.Subject;
 import org.tallystick.api.ProofResult;
+import org.tallystick.client.GatewayCall.ContentDecoder;
+import org.tallystick.client.GatewayCall.ResponseContext;
 import org.tallystick.client.GatewayPool.IfStale;
+import org.tallystick.client.VerifiedBranch.BlockId;
+import org.tallystick.client.VerifiedBranch.Position;
+import org.tallystick.codec.ConfigCodec;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.consensus.registry.EngineRegistry;
 import org.tallystick.internal.client.remote.WireCodec;
+import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.Receipt;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.Claim;
+import org.tallystick.proof.EpochTransition;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.Proof;
 import org.tallystick.proof.ProofFetcher;
@@ -35,10 +45,14 @@ import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.support.internal.Throwables;
 
 /**
- * Fetches proofs and verifies them, starting from the pinned genesis or checkpoint. All fetched proofs are on one branch, so
- * they are fetched one at a time. A gateway with an invalid proof is skipped. Thread-safe.
+ * Fetches proofs and verifies them, starting from the pinned genesis or checkpoint. A gateway with an invalid proof is skipped.
+ *
+ * <p>Requests run concurrently, and each proof continues the checkpoint at the start of its request. If the checkpoint has moved
+ * since, the result waits until its block is linked to the {@link VerifiedBranch}. Waiting results share that request. Thread-safe.
  */
 final class RemoteProofs {
+    static final String RECENT_TRUST_ADVICE = "; pass a recent trust file to RemoteLedger.builder";
+
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
     /** A checkpoint is renewed once this fraction of its trusting period has passed. */
@@ -48,42 +62,52 @@ final class RemoteProofs {
     private static final long MAX_UNPROVEN_LEAD_MILLIS = 5_000;
 
     private final GatewaySession session;
-    private final RequestLimiter oneAtATime;
+    private final RequestLimiter advances;
+    private final RequestLimiter linkRequests; // so that a link does not queue behind the reads
     private final Optional<ConsensusEngine> engine;
     private final CachingFinalityVerifier.Cache certificates = new CachingFinalityVerifier.Cache();
-    private final LightClient initial;
+    private final VerifiedBranch branch;
 
-    /** The highest block that the client has verified. No proof of state may be older. */
-    private final AtomicLong provenHeight = new AtomicLong();
+    /** The verified proofs that wait for their turn to join the branch. */
+    private final Queue<Verified> unlinked = new ConcurrentLinkedQueue<>();
 
     /** The latest timestamp of a block that the client has verified, or that a trusted gateway has sent with a receipt. */
     private final AtomicLong provenTime = new AtomicLong();
 
-    private volatile LightClient advanced;
     private volatile boolean hasAskedAll;
+
+    /** The height of a checkpoint whose epoch has no block yet, according to a gateway. */
+    private volatile long emptyEpochAfter = -1;
 
     // Guarded by this.
     private CompletableFuture<Void> update = DONE;
+    private CompletableFuture<Void> comparison = DONE; // stays failed after a fork
     private long updatedForEpoch = -1; // the reported epoch at the last update of the checkpoint
 
     /** A gateway's answer, and the verdict on it if it is a proof. */
     record CheckedProof(ProofResult result, Optional<Verified> verified) {}
 
+    /** A request with the links that tie its proof to a position. */
+    record LinkedRequest(ProofRequest request, Position position) {}
+
     RemoteProofs(GatewaySession session) {
         ClientSettings settings = session.settings();
         Genesis genesis = session.description().genesis();
         this.session = session;
-        this.oneAtATime = new RequestLimiter(1, session.callbacks());
+        this.advances = new RequestLimiter(1, session.callbacks());
+        this.linkRequests = new RequestLimiter(1, session.callbacks());
         this.engine = settings.engines().stream()
                 .filter(candidate -> candidate.name().equals(genesis.engine()))
                 .findFirst()
                 .or(() -> EngineRegistry.load().find(genesis.engine()));
-        this.initial = LightClient.at(settings.checkpoint().orElseGet(() -> Checkpoint.of(genesis)), this::verifierFor)
-                .acceptingRecoveries(settings.recoveries())
-                .with(settings.clock());
-        this.advanced = initial;
-        provenHeight.set(initial.trusted().height());
+        Checkpoint initial = settings.checkpoint().orElseGet(() -> Checkpoint.of(genesis));
+        this.branch = new VerifiedBranch(configured(LightClient.at(initial, this::verifierFor)));
         provenTime.set(genesis.timestamp());
+    }
+
+    private LightClient configured(LightClient client) {
+        return client.acceptingRecoveries(session.settings().recoveries())
+                .with(session.settings().clock());
     }
 
     private FinalityVerifier verifierFor(Parameters parameters) {
@@ -106,26 +130,50 @@ final class RemoteProofs {
         if (session.settings().trustsGateways()) {
             return DONE;
         }
+        Optional<String> obstacle = obstacle();
+        if (obstacle.isPresent()) {
+            String remedy = hasNoProofs() ? "; use your own gateways, with RemoteLedger.Builder.trustGateways" : "";
+            return CompletableFuture.failedFuture(unverifiable(obstacle.get() + remedy));
+        }
+        // A receipt cannot be out of date, and a checkpoint already selects the branch.
+        return (session.settings().checkpoint().isPresent() ? DONE : afterComparingHeads())
+                .thenCompose(ready -> followReportedEpoch());
+    }
+
+    private synchronized CompletableFuture<Void> followReportedEpoch() {
+        long epoch = session.description().config().epoch();
+        return epoch <= checkpoint().config().epoch() || epoch == updatedForEpoch ? DONE : updateCheckpoint();
+    }
+
+    /** Completes once the client can verify reads. Otherwise fails with {@link GatewayException}. */
+    CompletableFuture<Void> requireVerifiableReads() {
+        return obstacle()
+                .map(why -> CompletableFuture.<Void>failedFuture(
+                        GatewayException.unprovable(GatewayException.UNVERIFIABLE, why, false)))
+                .orElseGet(this::afterComparingHeads);
+    }
+
+    /** Returns why the client can verify no proof at all. */
+    private Optional<String> obstacle() {
         Checkpoint trusted = checkpoint();
         if (engine.isEmpty()) {
-            return CompletableFuture.failedFuture(unverifiable(unknownEngine()));
-        } else if (!verifierFor(trusted.config().parameters()).supportsLightClients()) {
-            return CompletableFuture.failedFuture(
-                    unverifiable("the consensus engine " + engine.get().name()
-                            + " has no proofs; use your own gateways, with RemoteLedger.Builder.trustGateways"));
+            return Optional.of(unknownEngine());
+        } else if (hasNoProofs()) {
+            return Optional.of("the consensus engine " + engine.get().name() + " has no proofs");
         } else if (trusted.isExpiredAt(session.settings().clock().instant())) {
-            return CompletableFuture.failedFuture(unverifiable("its checkpoint expired at "
-                    + trusted.expiry().orElseThrow() + "; pass a recent one to RemoteLedger.Builder.checkpoint"));
+            return Optional.of("its checkpoint expired at " + trusted.expiry().orElseThrow() + RECENT_TRUST_ADVICE);
         }
-        long epoch = session.description().config().epoch();
-        synchronized (this) {
-            return epoch <= trusted.config().epoch() || epoch == updatedForEpoch ? DONE : updateCheckpoint();
-        }
+        return Optional.empty();
+    }
+
+    private boolean hasNoProofs() {
+        return engine.isPresent()
+                && !verifierFor(checkpoint().config().parameters()).supportsLightClients();
     }
 
     private static GatewayException unverifiable(String why) {
         return new GatewayException(
-                "UNVERIFIABLE", "the client sends no write whose outcome it cannot verify: " + why, false);
+                GatewayException.UNVERIFIABLE, "the client sends no write whose outcome it cannot verify: " + why, false);
     }
 
     /** Moves the checkpoint to a gateway's latest block, unless that is under way. */
@@ -146,11 +194,10 @@ final class RemoteProofs {
                         "proofs",
                         IfStale.PROCEED,
                         trusted -> encode(ProofRequest.epochs().continuing(trusted)),
-                        (proof, minHeight) -> true)
+                        proof -> true)
                 .thenCompose(checked -> {
                     if (checked.result() instanceof ProofResult.Pruned pruned) {
-                        throw unverifiable(
-                                pruned.message() + "; pass a recent checkpoint to RemoteLedger.Builder.checkpoint");
+                        throw unverifiable(pruned.message() + RECENT_TRUST_ADVICE);
                     }
                     return checked.verified()
                                     .filter(RemoteProofs::mayHaveNextPage)
@@ -167,7 +214,7 @@ final class RemoteProofs {
 
     /** Returns the light client from whose checkpoint a receipt is to be proven. */
     LightClient current() {
-        return advanced;
+        return branch.position().client();
     }
 
     /**
@@ -179,7 +226,7 @@ final class RemoteProofs {
     void verifyReceipt(LightClient client, Optional<Proof> proof) throws AttemptFailure {
         VerificationResult verdict = proof.isPresent() ? client.verify(proof.get()) : null;
         if (verdict instanceof Verified verified) {
-            provenHeight.accumulateAndGet(verified.proof().attested().height(), Math::max);
+            branch.onVerified(verified);
             onFinalBlockAt(verified.proof().attested().timestamp());
             if (isOutdatedBy(verified.checkpoint())) {
                 var unused = updateCheckpoint();
@@ -230,24 +277,66 @@ final class RemoteProofs {
         return updateCheckpoint().exceptionally(unproven -> null);
     }
 
+    /** Returns a verifier with the current trust. Blocks to obtain a checkpoint, if the client has none. */
     LightClient lightClient() {
-        return initial;
+        if (checkpoint().height() == 0 && obstacle().isEmpty() && !session.isClosed()) {
+            try {
+                session.forApplication(this::compareHeads).join();
+            } catch (CompletionException e) {
+                if (e.getCause() instanceof GatewayException fork) {
+                    throw fork;
+                }
+                throw e;
+            }
+        }
+        Checkpoint trusted = checkpoint();
+        LightClient client = configured(LightClient.of(session.description().genesis(), trusted, this::verifierFor))
+                .knowing(branch::blockAt);
+        boolean isFirstEpoch =
+                trusted.height() == 0 && session.description().config().epoch() == 0;
+        return isFirstEpoch ? client.acceptingOneSigner() : client;
     }
 
     Checkpoint checkpoint() {
-        return advanced.trusted();
+        return current().trusted();
     }
 
-    /** Fetches a proof without verifying it. */
+    /**
+     * Fetches a proof that starts where the request says. One of state is verified like a read. One of the history is verified
+     * if possible, since {@link #lightClient} accepts it only if it is linked.
+     */
     CompletableFuture<ProofResult> prove(ProofRequest request) {
+        boolean isVerified = request.subject() instanceof Subject.HistoryOf
+                ? obstacle().isEmpty()
+                : isOfState(request.subject()) && session.settings().verifiesReads();
+        if (!isVerified) {
+            return fetchUnverified(request);
+        }
+        // A node adds these to a request without links, for the holders of trust files.
+        ProofRequest wanted = request.subject() instanceof Subject.HistoryOf history
+                        && history.height() > 0
+                        && request.links().isEmpty()
+                ? request.linking(history.height() - 1, history.height())
+                : request;
+        return requireVerifiableReads()
+                .thenCompose(ready -> wanted.sinceEpoch() > checkpoint().config().epoch() ? followEpochs() : DONE)
+                .thenCompose(ready -> fetch(wanted))
+                .thenApply(CheckedProof::result);
+    }
+
+    private CompletableFuture<ProofResult> fetchUnverified(ProofRequest request) {
         return session.read(unverified(pathOf(request), encode(request)), ifStale(request));
+    }
+
+    private static boolean isOfState(Subject subject) {
+        return subject instanceof Subject.ValueOf || subject instanceof Subject.AnswerTo;
     }
 
     /** Only a proof of state can be out of date. */
     private IfStale ifStale(ProofRequest request) {
-        Subject subject = request.subject();
-        boolean isOfState = subject instanceof Subject.ValueOf || subject instanceof Subject.AnswerTo;
-        return isOfState && !session.settings().allowsStaleReads() ? IfStale.FAIL : IfStale.PROCEED;
+        return isOfState(request.subject()) && !session.settings().allowsStaleReads()
+                ? IfStale.FAIL
+                : IfStale.PROCEED;
     }
 
     static GatewayCall<ProofResult> unverified(String path, Bytes body) {
@@ -265,39 +354,133 @@ final class RemoteProofs {
     }
 
     CompletableFuture<Verified> proveAndVerify(ProofRequest request) {
-        return (hasAskedAll ? DONE : askAllForTheirHead())
-                .thenCompose(ready -> fetch(
-                        pathOf(request),
-                        ifStale(request),
-                        trusted -> encode(request.continuing(trusted)),
-                        (proof, minHeight) -> shows(proof, request.subject(), minHeight)))
+        return afterComparingHeads()
+                .thenCompose(ready -> fetchShortest(request.subject()))
                 .thenApply(checked ->
                         checked.verified().orElseThrow(() -> new LedgerException("no proof: " + checked.result())));
     }
 
-    /** Moves the checkpoint to the highest block that any gateway proves, so that none can replay an old proof. Never fails. */
-    private CompletableFuture<Void> askAllForTheirHead() {
-        return inTurn(client -> hasAskedAll
-                        ? CompletableFuture.completedFuture(Optional.<Verified>empty())
-                        : highestHead(client))
-                .thenCompose(highest ->
-                        highest.filter(RemoteProofs::mayHaveNextPage).isPresent() ? askAllForTheirHead() : DONE);
+    private CompletableFuture<CheckedProof> fetchShortest(Subject subject) {
+        long epoch = firstEpoch();
+        return fetch(new ProofRequest(subject, epoch))
+                .thenCompose(checked -> checked.verified().isEmpty() && firstEpoch() < epoch
+                        ? fetch(new ProofRequest(subject, firstEpoch()))
+                        : CompletableFuture.completedFuture(checked));
     }
 
-    private CompletableFuture<Optional<Verified>> highestHead(LightClient client) {
-        Bytes request = encode(ProofRequest.epochs().continuing(client.trusted()));
+    /**
+     * Returns the epoch at which the shortest proof starts. If the checkpoint's epoch has no block, the proof is of the last
+     * block of the previous one, and must carry that epoch's configuration.
+     */
+    long firstEpoch() {
+        Checkpoint trusted = checkpoint();
+        long epoch = trusted.config().epoch();
+        return trusted.height() == emptyEpochAfter ? Math.max(0, epoch - 2) : epoch;
+    }
+
+    /** With several gateways, first moves the checkpoint to their highest block, so that none can replay an old proof. */
+    private CompletableFuture<Void> afterComparingHeads() {
+        return hasAskedAll || session.settings().gateways().size() == 1 ? DONE : compareHeads();
+    }
+
+    /** Fails only if the gateways prove different branches, and then for ever. */
+    private synchronized CompletableFuture<Void> compareHeads() {
+        if (comparison.isDone() && !comparison.isCompletedExceptionally()) {
+            comparison = advanceToHighestHead();
+        }
+        return comparison;
+    }
+
+    private CompletableFuture<Void> advanceToHighestHead() {
+        LightClient client = current();
+        GatewayHeads heads = new GatewayHeads(links -> askAll(client, links).thenApply(RemoteProofs::verifiedIn));
+        return askAll(client, List.of())
+                .thenCompose(answers -> heads.highest(verifiedIn(answers)).thenCompose(highest -> highest.map(this::join)
+                        .orElse(DONE)
+                        .handle((joined, unlinked) -> unlinked == null)
+                        .thenCompose(isJoined -> {
+                            if (isJoined && highest.filter(RemoteProofs::mayHaveNextPage).isPresent()) {
+                                return advanceToHighestHead();
+                            }
+                            hasAskedAll = isJoined && !answers.isEmpty();
+                            return DONE;
+                        })));
+    }
+
+    private static List<Verified> verifiedIn(List<CheckedProof> answers) {
+        return answers.stream().flatMap(answer -> answer.verified().stream()).toList();
+    }
+
+    /** Each proof has a verifier of its own, since a shared one would reject the second of two conflicting blocks. */
+    private CompletableFuture<List<CheckedProof>> askAll(LightClient client, List<Long> links) {
+        Checkpoint trusted = client.trusted();
         return session.pool()
-                .askAll(verifying("proofs", request, client, (proof, minHeight) -> true))
-                .thenApply(answers -> {
-                    Optional<Verified> highest = answers.stream()
-                            .flatMap(answer -> answer.verified().stream())
-                            .max(Comparator.comparingLong(
-                                    verified -> verified.proof().attested().height()));
-                    highest.ifPresent(this::advanceTo);
-                    hasAskedAll = highest.filter(verified -> !mayHaveNextPage(verified))
-                            .isPresent();
-                    return highest;
-                });
+                .askAll(epochsLinking(trusted, links, () -> configured(LightClient.at(trusted, this::verifierFor))));
+    }
+
+    private GatewayCall<CheckedProof> epochsLinking(
+            Checkpoint trusted, List<Long> heights, Supplier<LightClient> verifier) {
+        ProofRequest request = withLinks(ProofRequest.epochs().continuing(trusted), heights);
+        Predicate<Proof> showsAll = proof ->
+                heights.stream().allMatch(height -> proof.blockAt(height).isPresent());
+        return verifying(
+                "proofs",
+                encode(request),
+                (in, context) -> check(WireCodec.readProofResult(in), verifier.get(), showsAll));
+    }
+
+    private static ProofRequest withLinks(ProofRequest request, List<Long> heights) {
+        List<Long> links = Stream.concat(request.links().stream(), heights.stream())
+                .distinct()
+                .toList();
+        if (links.size() > ProofRequest.MAX_LINKS) {
+            throw new IllegalArgumentException("a verified proof also links up to two blocks that the client knows;"
+                    + " request at most " + (ProofRequest.MAX_LINKS - 2) + " links");
+        }
+        return new ProofRequest(request.subject(), request.sinceEpoch(), links);
+    }
+
+    /** Links a request to the checkpoint, and one for state also to the newest verified block. */
+    LinkedRequest link(ProofRequest request) {
+        Position position = branch.position();
+        long newest = isOfState(request.subject()) ? position.newest().height() : 0;
+        List<Long> heights = Stream.of(position.client().trusted().height(), newest)
+                .filter(height -> height > 0)
+                .toList();
+        return new LinkedRequest(withLinks(request, heights), position);
+    }
+
+    private CompletableFuture<CheckedProof> fetch(ProofRequest request) {
+        LinkedRequest linked = link(request);
+        GatewayCall<CheckedProof> call = verifying(
+                pathOf(request),
+                encode(linked.request()),
+                (in, context) -> check(WireCodec.readProofResult(in), linked, context));
+        return session.read(call, ifStale(request)).thenCompose(this::accept);
+    }
+
+    /** Verifies a gateway's response to a request. Pass the result to {@link #accept} before using it. */
+    CheckedProof check(ProofResult result, LinkedRequest linked, ResponseContext context) throws AttemptFailure {
+        Subject subject = linked.request().subject();
+        LightClient client = linked.position().client();
+        BlockId newest = linked.position().newest();
+        long head = context.envelope().head().height();
+        if (isOfState(subject) && head < newest.height()) {
+            throw AttemptFailure.unfinished(
+                    AttemptFailure.BEHIND, "it is at block " + head + ", and the client has verified " + newest.height());
+        } else if (result instanceof ProofResult.NotFinalYet
+                && head == client.trusted().height()) {
+            emptyEpochAfter = head;
+        }
+        long minHeight = Math.max(newest.height(), context.minHeight());
+        return check(
+                result,
+                client,
+                proof -> shows(proof, subject, minHeight) && (!isOfState(subject) || contains(proof, newest)));
+    }
+
+    private static boolean contains(Proof proof, BlockId block) {
+        return block.height() == 0 || proof.blockAt(block.height()).equals(Optional.of(block.hash()));
     }
 
     /** A valid proof of something else, or of an older state than the client has seen, is no answer. */
@@ -339,51 +522,74 @@ final class RemoteProofs {
      * Fetches and verifies a proof. Fails with {@link GatewayException} if no gateway has given an answer or a valid proof.
      *
      * @param body encodes the request for a proof that continues a checkpoint
-     * @param isWanted is given the proof, and the lowest height that a proof of state may have
      */
     CompletableFuture<CheckedProof> fetch(
-            String path, IfStale ifStale, Function<Checkpoint, Bytes> body, BiPredicate<Proof, Long> isWanted) {
-        return inTurn(client -> session.read(verifying(path, body.apply(client.trusted()), client, isWanted), ifStale)
-                .thenApply(checked -> {
-                    checked.verified().ifPresent(this::advanceTo);
-                    return checked;
-                }));
+            String path, IfStale ifStale, Function<Checkpoint, Bytes> body, Predicate<Proof> isWanted) {
+        LightClient client = current();
+        GatewayCall<CheckedProof> call = verifying(
+                path,
+                body.apply(client.trusted()),
+                (in, context) -> check(WireCodec.readProofResult(in), client, isWanted));
+        return session.read(call, ifStale).thenCompose(this::accept);
     }
 
-    private GatewayCall<CheckedProof> verifying(
-            String path, Bytes body, LightClient client, BiPredicate<Proof, Long> isWanted) {
-        long minHeight = provenHeight.get();
-        return GatewayCall.post(
-                        path,
-                        body,
-                        (in, context) -> check(
-                                WireCodec.readProofResult(in),
-                                client,
-                                proof -> isWanted.test(proof, Math.max(minHeight, context.minHeight()))))
+    private static GatewayCall<CheckedProof> verifying(String path, Bytes body, ContentDecoder<CheckedProof> decoder) {
+        return GatewayCall.post(path, body, decoder)
                 .large()
                 .conclusiveIf(checked -> checked.verified().isPresent());
     }
 
-    /** Runs a request that may move the checkpoint, once the earlier ones have ended. */
-    private <T> CompletableFuture<T> inTurn(Function<LightClient, CompletableFuture<T>> request) {
-        CompletableFuture<T> result = new CompletableFuture<>();
-        Runnable start = () -> CompletableFuture.completedFuture(advanced)
-                .thenCompose(request)
-                .whenComplete((value, failure) -> {
+    /** Completes once a verified proof is known to be on the client's branch. */
+    CompletableFuture<CheckedProof> accept(CheckedProof checked) {
+        return checked.verified().map(this::join).orElse(DONE).thenApply(joined -> checked);
+    }
+
+    /** The checkpoint moves only in turn, so it stays where it is while a link to it is requested. */
+    private CompletableFuture<Void> join(Verified verified) {
+        if (branch.contains(verified)) {
+            return DONE;
+        }
+        CompletableFuture<Void> result = new CompletableFuture<>();
+        unlinked.add(verified);
+        advances.run(
+                () -> DONE.thenCompose(turn -> advanceTo(verified)).whenComplete((joined, failure) -> {
                     if (failure == null) {
-                        result.complete(value);
+                        result.complete(null);
                     } else {
                         result.completeExceptionally(failure);
                     }
-                });
-        oneAtATime.run(start, result);
-        return result;
+                }),
+                result);
+        return result.whenComplete((joined, failure) -> unlinked.remove(verified));
     }
 
-    private void advanceTo(Verified verified) {
-        advanced = advanced.movedTo(verified.checkpoint());
-        provenHeight.accumulateAndGet(verified.checkpoint().height(), Math::max);
+    private CompletableFuture<Void> advanceTo(Verified verified) {
+        if (branch.contains(verified) || tryAdvance(verified)) {
+            return DONE;
+        }
+        LightClient client = current();
+        List<Long> heights = Stream.concat(Stream.of(verified), unlinked.stream())
+                .map(waiting -> waiting.proof().attested().height())
+                .distinct()
+                .filter(height -> branch.blockAt(height).isEmpty())
+                .limit(ProofRequest.MAX_LINKS - 1) // one is for the checkpoint
+                .toList();
+        return session.pool()
+                .execute(epochsLinking(client.trusted(), heights, () -> client), IfStale.PROCEED, linkRequests)
+                .thenAccept(linked -> {
+                    if (linked.verified().filter(this::tryAdvance).isEmpty() || !branch.contains(verified)) {
+                        throw new GatewayException(
+                                GatewayException.UNVERIFIABLE,
+                                "no gateway links block " + heights.get(0) + " to the checkpoint at block "
+                                        + client.trusted().height(),
+                                true);
+                    }
+                });
+    }
+
+    private boolean tryAdvance(Verified verified) {
         onFinalBlockAt(verified.proof().attested().timestamp());
+        return branch.tryAdvance(verified);
     }
 
     /** Blocks only for a proof that starts thousands of epochs after the trusted one. */
@@ -391,28 +597,62 @@ final class RemoteProofs {
             throws AttemptFailure {
         if (!(result instanceof ProofResult.Created created)) {
             return new CheckedProof(result, Optional.empty());
-        } else if (!isWanted.test(created.proof())) {
-            throw AttemptFailure.invalid("the proof has another subject than the one requested, or is out of date");
         }
-        VerificationResult verdict;
-        try {
-            verdict = new ProofFetcher(client).fetch(trusted -> created.proof().toBytes(), this::epochProof);
-        } catch (IOException e) {
-            throw AttemptFailure.unfinished("UNREACHABLE", e.getMessage());
-        }
+        VerificationResult verdict = verify(created.proof(), client);
         if (verdict instanceof VerificationResult.Rejected rejected) {
             throw invalid(rejected);
+        } else if (!isWanted.test(created.proof())) {
+            throw AttemptFailure.invalid("the proof has another subject than the one requested, or is out of date");
         }
         return new CheckedProof(result, Optional.of((Verified) verdict));
     }
 
+    private VerificationResult verify(Proof proof, LightClient client) throws AttemptFailure {
+        Checkpoint trusted = client.trusted();
+        BlockHeader attested = proof.attested();
+        if (attested.height() == trusted.height()
+                && trusted.height() > 0
+                && !attested.configHash().equals(attested.nextConfigHash())) {
+            return verifyEpochEnd(proof, client);
+        }
+        try {
+            return new ProofFetcher(client).fetch(from -> proof.toBytes(), this::epochProof);
+        } catch (IOException e) {
+            throw AttemptFailure.unfinished("UNREACHABLE", e.getMessage());
+        }
+    }
+
+    /**
+     * A node's checkpoint of the last block of an epoch has the next configuration. The block's own comes from the proof; it is
+     * authentic if the proof verifies, since the trusted hash commits to it. It never becomes trusted for another block.
+     */
+    private VerificationResult verifyEpochEnd(Proof proof, LightClient client) {
+        Checkpoint trusted = client.trusted();
+        LedgerConfig ending = Stream.concat(
+                        Stream.of(trusted.config(), session.description().genesis().config()),
+                        proof.steps().stream().map(EpochTransition::next))
+                .filter(config -> ConfigCodec.hash(config).equals(proof.attested().configHash()))
+                .findFirst()
+                .orElse(trusted.config());
+        VerificationResult verdict = client.movedTo(
+                        new Checkpoint(trusted.chainId(), trusted.height(), trusted.block(), ending, trusted.trust()))
+                .verify(proof);
+        return verdict instanceof Verified valid
+                ? new Verified(valid.proof(), valid.attested(), valid.subject(), valid.attestors(), trusted, List.of())
+                : verdict;
+    }
+
     private static AttemptFailure invalid(VerificationResult.Rejected rejected) {
-        return AttemptFailure.invalid("the proof is invalid, " + rejected.reason() + ": " + rejected.message());
+        String remedy = rejected.reason() == VerificationResult.Reason.RECOVERY_NOT_ACCEPTED
+                ? " (see RemoteLedger.Builder.acceptRecovery)"
+                : "";
+        return AttemptFailure.invalid(
+                "the proof is invalid, " + rejected.reason() + remedy + ": " + rejected.message());
     }
 
     private Bytes epochProof(long epoch) throws IOException {
         try {
-            return session.forApplication(() -> prove(ProofRequest.epochs().since(epoch)))
+            return session.forApplication(() -> fetchUnverified(ProofRequest.epochs().since(epoch)))
                     .join()
                     .resultOrThrow()
                     .toBytes();

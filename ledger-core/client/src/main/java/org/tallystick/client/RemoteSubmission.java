@@ -280,7 +280,7 @@ final class RemoteSubmission {
                             path,
                             IfStale.PROCEED,
                             trusted -> encodeSearch(anyRequest().continuing(trusted)),
-                            (proof, minHeight) -> outcomeIn(proof).isPresent())
+                            proof -> outcomeIn(proof).isPresent())
                     .thenApply(RemoteProofs.CheckedProof::result);
         }
         long epoch = session.description().config().epoch();

@@ -88,6 +88,7 @@ final class FaultyProxy implements AutoCloseable {
         final HttpExchange exchange;
         private final byte[] body;
         boolean forwardsMinHeight = true;
+        boolean forwardsWithResult = true;
 
         ProxiedRequest(HttpExchange exchange, byte[] body) {
             this.exchange = exchange;
@@ -105,6 +106,9 @@ final class FaultyProxy implements AutoCloseable {
                 Optional.ofNullable(exchange.getRequestHeaders().getFirst(name))
                         .filter(value -> forwardsMinHeight)
                         .ifPresent(value -> request.header(name, value));
+            }
+            if (forwardsWithResult && exchange.getRequestHeaders().containsKey(WireCodec.WITH_RESULT_HEADER)) {
+                request.header(WireCodec.WITH_RESULT_HEADER, "true");
             }
             return transport
                     .start(request.build(), HttpResponse.BodyHandlers.ofInputStream())

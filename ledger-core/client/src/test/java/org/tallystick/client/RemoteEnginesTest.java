@@ -70,6 +70,13 @@ class RemoteEnginesTest extends RemoteFixture {
                 connectTo(new PowEngine(), PowSettings.of(1, 300, 10_000, 1_000).encode());
         assertThat(refusalOf(verifying.account(FAMILY).call(grant(1))::join))
                 .hasMessageContainingAll("sends no write", "trustGateways");
+        assertThat(refusalOf(verifying.query(new Grants.Find(1))::join))
+                .hasMessageContainingAll("has no proofs", "unverifiedReads()")
+                .hasMessageNotContaining("trustGateways");
+        assertThat(keep(builder(first.uri()).unverifiedReads().connect())
+                        .query(new Grants.Find(1))
+                        .join())
+                .isEmpty();
         RemoteLedger client = keep(builder(first.uri()).trustGateways().connect());
         Hash id = callQueryAndSubscribe(client);
 

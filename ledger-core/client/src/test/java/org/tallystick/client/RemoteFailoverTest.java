@@ -65,7 +65,7 @@ class RemoteFailoverTest extends RemoteFixture {
         proxy.target = lagging.uri();
         assertThat(refusalOf(client.query(new Grants.Find(1))::join).isRetryable())
                 .isTrue();
-        proxy.once("queries", request -> {
+        proxy.once("query-proofs", request -> {
             request.forwardsMinHeight = false;
             request.pass();
             proxy.target = first.uri();

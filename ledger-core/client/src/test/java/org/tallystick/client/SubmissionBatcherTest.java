@@ -67,6 +67,7 @@ class SubmissionBatcherTest extends RemoteFixture {
                 List.of(),
                 List.of(),
                 false,
+                true,
                 false,
                 address -> Map.of(),
                 1,

@@ -14,6 +14,8 @@ import org.tallystick.api.ContractCodecs;
 import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.KeyHistory;
 import org.tallystick.api.LedgerState;
+import org.tallystick.api.ProofRequest;
+import org.tallystick.api.ProvenQuery;
 import org.tallystick.api.QueryClient;
 import org.tallystick.api.QueryResult;
 import org.tallystick.api.StateResult;
@@ -101,6 +103,16 @@ final class NodeState implements LedgerState {
                 this,
                 (contract, request) ->
                         requests.readLatest(node -> node.queries().query(Optional.of(reader), contract, request)));
+    }
+
+    @Override
+    public CompletableFuture<ProvenQuery> proveQuery(
+            AccountId reader, ProofRequest request, List<ProofRequest.Subject.ValueOf> furtherKeys) {
+        if (!(request.subject() instanceof ProofRequest.Subject.AnswerTo)) {
+            throw new IllegalArgumentException("the request is not for the answer to a query: " + request);
+        }
+        List<ProofRequest.Subject.ValueOf> keys = List.copyOf(furtherKeys);
+        return requests.readLatest(node -> node.queries().proveQuery(reader, request, keys));
     }
 
     @Override

@@ -174,7 +174,7 @@ class GatewayLogTest extends GatewayFixture {
 
         Bytes file = download("/v1/proofs/entries/2?since=0&link=1&log=" + LOG);
 
-        LightClient verifier = LightClient.of(ledger.genesis(), new BftEngine()::finalityVerifier);
+        LightClient verifier = ledger.trust().lightClient(new BftEngine()::finalityVerifier);
         assertThat(LogEntryProof.read(LOG, 2, file).verify(verifier).text()).isEqualTo("wanted");
         assertThat(Proof.read(file).links()).hasSize(1);
         assertThat(file.toUtf8()).doesNotContain("left", "right");
@@ -194,7 +194,7 @@ class GatewayLogTest extends GatewayFixture {
         Properties vectors = new Properties();
         vectors.load(new StringReader(Files.readString(VECTORS)));
         Genesis genesis = GenesisCodec.decode(Bytes.fromHex(vectors.getProperty("genesis")));
-        LightClient verifier = LightClient.of(genesis, new BftEngine()::finalityVerifier);
+        LightClient verifier = LightClient.of(genesis, new BftEngine()::finalityVerifier).acceptingOneSigner();
 
         for (int index : List.of(0, 1, 3)) {
             Bytes file = Bytes.fromHex(vectors.getProperty("proof." + index));

@@ -27,7 +27,6 @@ import org.tallystick.fixtures.TownOffice;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.proof.LightClient;
 import org.tallystick.proof.Proof;
 import org.tallystick.proof.VerificationResult;
 import tools.jackson.databind.JsonNode;
@@ -53,7 +52,7 @@ class GatewayOrderTest extends GatewayFixture {
 
     private List<Call<?>> provenCalls(Hash transaction) throws MalformedException {
         Proof proof = ledger.prove(ProofRequest.transaction(transaction)).join().resultOrThrow();
-        VerificationResult result = LightClient.of(ledger.genesis(), new BftEngine()::finalityVerifier)
+        VerificationResult result = ledger.trust().lightClient(new BftEngine()::finalityVerifier)
                 .verify(proof.toBytes());
         return ((VerificationResult.Verified) result).calls(new TokenContract());
     }

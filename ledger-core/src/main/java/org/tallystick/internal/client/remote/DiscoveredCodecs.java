@@ -24,7 +24,7 @@ import org.tallystick.schema.decoder.SchemaDecoder;
  * the record is nested. Thread-safe.
  */
 public final class DiscoveredCodecs implements ContractCodecs {
-    private final Map<Class<?>, ContractCodec> byRecord = new ConcurrentHashMap<>();
+    private final Map<Class<?>, RecordContract> byRecord = new ConcurrentHashMap<>();
     private final Map<ContractId, ContractCodec> newest = new ConcurrentHashMap<>();
     private final Supplier<CheckedSchemas> schemas;
     private final Runnable onConflict;
@@ -43,7 +43,7 @@ public final class DiscoveredCodecs implements ContractCodecs {
 
     private void add(RecordContract contract) {
         ContractCodec codec = contract.codec();
-        codec.types().forEach(type -> byRecord.put(type, codec));
+        codec.types().forEach(type -> byRecord.put(type, contract));
         newest.merge(codec.id(), codec, (old, added) -> old.schema().version() > contract.version() ? old : added);
     }
 
@@ -54,14 +54,23 @@ public final class DiscoveredCodecs implements ContractCodecs {
 
     @Override
     public ContractCodec codec(Class<?> type) {
-        ContractCodec known = byRecord.get(type);
-        ContractCodec own = known == null ? discover(type) : known;
+        ContractCodec own = contractOf(type).codec();
         try {
             return schemas.get().requireCompatible(own);
         } catch (LedgerException conflict) {
             onConflict.run();
             throw conflict;
         }
+    }
+
+    /**
+     * Returns the application's contract with a record, whatever version the ledger has.
+     *
+     * @throws IllegalArgumentException if there is none
+     */
+    RecordContract contractOf(Class<?> type) {
+        RecordContract known = byRecord.get(type);
+        return known == null ? discover(type) : known;
     }
 
     @Override
@@ -78,14 +87,14 @@ public final class DiscoveredCodecs implements ContractCodecs {
                 .map(BuiltInType::latest);
     }
 
-    private synchronized ContractCodec discover(Class<?> type) {
+    private synchronized RecordContract discover(Class<?> type) {
         if (type == CallBatch.class) {
             throw new IllegalArgumentException("only an account can send a CallBatch; list its calls here instead");
         }
         if (!byRecord.containsKey(type)) {
             builtInWith(type).or(() -> enclosing(type)).ifPresent(this::add);
         }
-        ContractCodec found = byRecord.get(type);
+        RecordContract found = byRecord.get(type);
         if (found == null) {
             throw new IllegalArgumentException(type.getName()
                     + " is not a call, query or event that is nested in a contract with a constructor without parameters;"

@@ -69,6 +69,15 @@ public final class WireCodec {
      */
     public static final String POLL_HEADER = "ledger-poll";
 
+    /**
+     * The request header with which a client asks {@code query-proofs} to run the query as its reader, and to append the result.
+     * A gateway of version 0.10 ignores it.
+     */
+    public static final String WITH_RESULT_HEADER = "ledger-with-result";
+
+    /** The maximum number of keys that a request adds to the read set of a query. */
+    public static final int MAX_FURTHER_KEYS = Proof.MAX_CLAIMS;
+
     /** The query parameter of a submission with the epoch that the client trusts. It asks for a proof of the receipt. */
     public static final String TRUSTED_EPOCH = "trustedEpoch";
 
@@ -102,6 +111,13 @@ public final class WireCodec {
      * @param proof the unverified proof of a final result's receipt, if the gateway has sent one
      */
     public record SubmitAnswer(SubmitResult result, Optional<Proof> proof) {}
+
+    /**
+     * A request for the proof of a query.
+     *
+     * @param furtherKeys to prove besides the read set; a gateway of version 0.10 accepts none
+     */
+    public record QueryProofRequest(ProofRequest proof, List<Subject.ValueOf> furtherKeys) {}
 
     /** A call whose fee is to be estimated. */
     public record QuotedCall(AccountId sender, ContractId contract, Bytes call) {}
@@ -374,6 +390,28 @@ public final class WireCodec {
         return new ProofRequest(readSubject(in), in.u64("epoch"), in.list(in.u8("links"), link -> link.u64("link")));
     }
 
+    public static void write(QueryProofRequest request, CanonicalWriter out) {
+        write(request.proof(), out);
+        if (!request.furtherKeys().isEmpty()) {
+            out.u32(request.furtherKeys().size());
+            request.furtherKeys().forEach(key -> writeKey(key, out));
+        }
+    }
+
+    public static QueryProofRequest readQueryProofRequest(CanonicalReader in) throws MalformedException {
+        ProofRequest proof = readProofRequest(in);
+        int count = in.remaining() == 0 ? 0 : in.u32("number of keys", MAX_FURTHER_KEYS);
+        return new QueryProofRequest(proof, in.list(count, WireCodec::readKey));
+    }
+
+    private static void writeKey(Subject.ValueOf value, CanonicalWriter out) {
+        out.bytes32(Bytes.utf8(value.space())).bytes32(value.key());
+    }
+
+    private static Subject.ValueOf readKey(CanonicalReader in) throws MalformedException {
+        return new Subject.ValueOf(in.bytes32("namespace", MAX_NAME).toUtf8(), in.bytes32("key", Claim.Held.MAX_KEY));
+    }
+
     private static void write(Subject subject, CanonicalWriter out) {
         if (subject instanceof Subject.BlockAt block) {
             out.u8(1).u64(block.height());
@@ -382,7 +420,7 @@ public final class WireCodec {
         } else if (subject instanceof Subject.ReceiptOf receipt) {
             out.u8(3).hash(receipt.id());
         } else if (subject instanceof Subject.ValueOf value) {
-            out.u8(4).bytes32(Bytes.utf8(value.space())).bytes32(value.key());
+            writeKey(value, out.u8(4));
         } else if (subject instanceof Subject.AnswerTo answer) {
             out.u8(5).text(answer.contract().name()).bytes32(answer.query());
         } else if (subject instanceof Subject.SchemasAt schemas) {
@@ -400,8 +438,7 @@ public final class WireCodec {
             case 1 -> new Subject.BlockAt(in.u64("height"));
             case 2 -> new Subject.TransactionWith(in.hash("transaction"));
             case 3 -> new Subject.ReceiptOf(in.hash("transaction"));
-            case 4 ->
-                new Subject.ValueOf(in.bytes32("namespace", MAX_NAME).toUtf8(), in.bytes32("key", Claim.Held.MAX_KEY));
+            case 4 -> readKey(in);
             case 5 -> new Subject.AnswerTo(readContract(in), readBytes(in, "query"));
             case 6 -> new Subject.SchemasAt(in.u64("height"), in.list(in.u8("contracts"), WireCodec::readContract));
             case 7 -> new Subject.HistoryOf(in.u64("height"));

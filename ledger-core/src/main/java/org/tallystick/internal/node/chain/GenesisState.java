@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.ConfigCodec;
 import org.tallystick.codec.GenesisCodec;
@@ -54,6 +55,12 @@ public final class GenesisState {
         }
         changes.putAll(BuiltInContracts.genesisState(genesis));
         return changes;
+    }
+
+    /** Returns a lookup in the initial state, by namespace and key. */
+    public static BiFunction<String, Bytes, Optional<Bytes>> values(Genesis genesis) {
+        Map<HashedKey, Optional<Bytes>> state = changes(genesis);
+        return (space, key) -> state.getOrDefault(HashedKey.of(new StateKey(space, key)), Optional.empty());
     }
 
     static void put(Map<HashedKey, Optional<Bytes>> changes, ContractId contract, Map<Bytes, Bytes> values) {

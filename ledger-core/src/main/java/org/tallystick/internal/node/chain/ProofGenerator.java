@@ -2,40 +2,37 @@ package org.tallystick.internal.node.chain;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofRequest.Subject;
 import org.tallystick.api.ProofResult;
+import org.tallystick.api.ProvenQuery;
+import org.tallystick.api.QueryResult;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.Contract;
-import org.tallystick.contract.ContractRevert;
-import org.tallystick.contract.StateReader;
 import org.tallystick.internal.common.codec.EncodedTransaction;
 import org.tallystick.internal.common.codec.ReceiptCodec;
+import org.tallystick.internal.common.contract.proven.ProvablePages;
 import org.tallystick.internal.common.merkle.MerkleProofs;
 import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.ContractSet;
-import org.tallystick.internal.execution.ContractStateReader;
-import org.tallystick.internal.execution.ResourceMeter;
 import org.tallystick.internal.execution.state.HashedKey;
 import org.tallystick.internal.execution.state.SchemaHistory;
 import org.tallystick.internal.execution.state.StateKey;
-import org.tallystick.internal.limiter.ExecutionLimitError;
-import org.tallystick.internal.limiter.ExecutionLimits;
+import org.tallystick.internal.execution.state.StateReads;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Receipt;
-import org.tallystick.model.SafeText;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.EpochTransition;
 import org.tallystick.proof.Proof;
@@ -44,7 +41,6 @@ import org.tallystick.spi.storage.ColumnFamily;
 
 /** Generates proofs about the final chain from a consistent view of the store. Not thread-safe; blocks on disk I/O. */
 public final class ProofGenerator {
-    private static final Logger LOG = LoggerFactory.getLogger(ProofGenerator.class);
     private static final long NONE = -1;
 
     private final ChainView view;
@@ -70,6 +66,16 @@ public final class ProofGenerator {
         return new ProofGenerator(view, contracts).generate(request);
     }
 
+    /** Runs the query of a request for a reader, and proves its read set and the further keys. */
+    public static ProvenQuery proveQuery(
+            ChainView view,
+            ContractSet contracts,
+            AccountId reader,
+            ProofRequest request,
+            List<Subject.ValueOf> furtherKeys) {
+        return new ProofGenerator(view, contracts).queryProof(request, Optional.of(reader), furtherKeys);
+    }
+
     /** Returns the encoded history tree of all blocks below the view's head; empty if records are missing. */
     public static Optional<Bytes> historyBelow(ChainView view) {
         return new HistoryTree(view.snapshot()).frontier(view.head().height());
@@ -93,15 +99,21 @@ public final class ProofGenerator {
                         .map(Claim.Link::path));
     }
 
-    private ProofResult generate(ProofRequest request) {
+    private Optional<ProofResult> tooEarly(ProofRequest request) {
         long head = view.head().height();
         if (head == 0) {
-            return new ProofResult.NotFinalYet(
-                    "no block above the genesis block is final here; retry after a call is final");
+            return Optional.of(new ProofResult.NotFinalYet(
+                    "no block above the genesis block is final here; retry after a call is final"));
         }
-        if (highestLink(request) > head) {
-            return notFinalYet(highestLink(request));
-        }
+        return highestLink(request) > head ? Optional.of(notFinalYet(highestLink(request))) : Optional.empty();
+    }
+
+    private ProofResult generate(ProofRequest request) {
+        return tooEarly(request).orElseGet(() -> proveSubject(request));
+    }
+
+    private ProofResult proveSubject(ProofRequest request) {
+        long head = view.head().height();
         Subject what = request.subject();
         if (what instanceof Subject.BlockAt block) {
             return block.height() > head
@@ -112,9 +124,9 @@ public final class ProofGenerator {
         } else if (what instanceof Subject.ReceiptOf receipt) {
             return receipt(request, receipt.id());
         } else if (what instanceof Subject.ValueOf value) {
-            return values(request, List.of(HashedKey.of(new StateKey(value.space(), value.key()))));
-        } else if (what instanceof Subject.AnswerTo answer) {
-            return queryProof(request, answer);
+            return values(request, List.of(keyOf(value)));
+        } else if (what instanceof Subject.AnswerTo) {
+            return queryProof(request, Optional.empty(), List.of()).proof();
         } else if (what instanceof Subject.SchemasAt schemas) {
             return schemas.height() > head ? notFinalYet(schemas.height()) : values(request, keysOf(schemas));
         } else if (what instanceof Subject.HistoryOf older) {
@@ -204,7 +216,7 @@ public final class ProofGenerator {
     }
 
     private ProofResult values(ProofRequest request, Collection<HashedKey> keys) {
-        if (keys.size() + request.links().size() > Proof.MAX_CLAIMS) {
+        if (!fits(request, keys)) {
             return new ProofResult.Unknown("the query result depends on " + keys.size()
                     + " values, and a proof has at most " + Proof.MAX_CLAIMS + "; narrow the query");
         }
@@ -230,37 +242,40 @@ public final class ProofGenerator {
         return keys;
     }
 
-    private ProofResult queryProof(ProofRequest request, Subject.AnswerTo wanted) {
-        try {
-            return values(request, readSet(wanted));
-        } catch (ExecutionLimitError e) { // no proof: the verifier would run the same query without execution limits
-            return new ProofResult.Unknown("the query failed with " + ContractSet.describe(e));
-        }
+    private static HashedKey keyOf(Subject.ValueOf value) {
+        return HashedKey.of(new StateKey(value.space(), value.key()));
     }
 
-    /** Returns the read set of a query, even if the query fails. */
-    private Set<HashedKey> readSet(Subject.AnswerTo wanted) {
-        Set<HashedKey> keys = new LinkedHashSet<>();
+    private static boolean fits(ProofRequest request, Collection<HashedKey> keys) {
+        return keys.size() + request.links().size() <= Proof.MAX_CLAIMS;
+    }
+
+    /** Proves the read set of a query, even if the query reverts. */
+    private ProvenQuery queryProof(ProofRequest request, Optional<AccountId> asReader, List<Subject.ValueOf> further) {
+        Subject.AnswerTo wanted = (Subject.AnswerTo) request.subject();
         Contract<?> contract = contracts
                 .find(wanted.contract())
                 .orElseThrow(() -> new LedgerException("the ledger lists no contract " + wanted.contract()));
-        StateReader state = new ContractStateReader(contracts, contract.id(), key -> {
+        QueryRunner runner = new QueryRunner(contracts, view.head(), asReader);
+        Iterator<Bytes> candidates =
+                ProvablePages.candidates(contract, wanted.query()).iterator();
+        Set<HashedKey> keys = new LinkedHashSet<>();
+        StateReads recording = key -> {
             keys.add(key);
             return view.state(key);
-        });
-        try {
-            ResourceMeter.newLimiter(
-                            ExecutionLimits.MAX,
-                            view.head().epochInfo().config().parameters())
-                    .run(() -> contract.query(wanted.query(), state));
-        } catch (ContractRevert | ResourceMeter.Exhausted e) {
-            LOG.debug("generating a proof that a query of contract {} fails", contract.id(), SafeText.thrown(e));
-        } catch (LedgerException | ExecutionLimitError e) {
-            throw e;
-        } catch (Throwable e) {
-            throw ContractSet.failedQuery(contract.id(), e);
+        };
+        QueryResult result;
+        do {
+            keys.clear();
+            result = runner.run(
+                    contract.id(), candidates.next(), recording, view.head().ref());
+            further.forEach(value -> keys.add(keyOf(value)));
+        } while (!fits(request, keys) && candidates.hasNext());
+        if (fits(request, keys) && result instanceof QueryResult.Reverted stopped && QueryRunner.isAborted(stopped)) {
+            // The verifier would run the same query without the limits.
+            return new ProvenQuery(new ProofResult.Unknown(stopped.message()), result);
         }
-        return keys;
+        return new ProvenQuery(tooEarly(request).orElseGet(() -> values(request, keys)), result);
     }
 
     private ProofResult history(ProofRequest request, long size) {

@@ -17,34 +17,30 @@ import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.Preview;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
+import org.tallystick.api.ProvenQuery;
 import org.tallystick.api.QueryResult;
 import org.tallystick.api.StateResult;
 import org.tallystick.api.TransactionStatus;
 import org.tallystick.codec.HeaderCodec;
-import org.tallystick.contract.Contract;
-import org.tallystick.contract.ContractRevert;
-import org.tallystick.contract.StateReader;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.Proposal;
-import org.tallystick.internal.common.contract.ReleaseRules;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.ContractStateReader;
 import org.tallystick.internal.execution.EpochConfigResolver;
-import org.tallystick.internal.execution.ResourceMeter;
 import org.tallystick.internal.execution.state.HashedKey;
 import org.tallystick.internal.execution.state.StateKey;
 import org.tallystick.internal.execution.state.StateReads;
-import org.tallystick.internal.limiter.ExecutionLimitError;
 import org.tallystick.internal.node.chain.AsOfReader;
 import org.tallystick.internal.node.chain.ChainView;
 import org.tallystick.internal.node.chain.FinalChain;
 import org.tallystick.internal.node.chain.KeyHistoryReader;
 import org.tallystick.internal.node.chain.ProofGenerator;
+import org.tallystick.internal.node.chain.QueryRunner;
 import org.tallystick.internal.node.fees.FeeQuoter;
 import org.tallystick.internal.node.mempool.Mempool;
 import org.tallystick.internal.node.mempool.PendingSubmissions;
@@ -56,9 +52,6 @@ import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
-import org.tallystick.model.LedgerException;
-import org.tallystick.model.Outcome;
-import org.tallystick.model.Parameters;
 import org.tallystick.model.Receipt;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.StorageException;
@@ -240,32 +233,7 @@ public final class QueryService {
     /** Runs a query with the contracts and prices that follow {@code head}. */
     private QueryResult runQuery(
             BlockState head, Optional<AccountId> reader, ContractId id, Bytes request, StateReads state, BlockRef at) {
-        ContractSet all = contracts.reading(head);
-        Parameters parameters = head.epochInfo().config().parameters();
-        Contract<?> contract = all.find(id).orElse(null);
-        if (contract == null) {
-            return new QueryResult.Reverted(
-                    "unknown-contract",
-                    ReleaseRules.describeMissing(id.name())
-                            + (ReleaseRules.isBuiltIn(id.name()) ? "" : ", or this node lacks its version"));
-        }
-        StateReader nodeReads = new ContractStateReader(all, id, state::get).withReader(reader);
-        try {
-            return new QueryResult.Answer(all.query(contract, request, nodeReads, parameters), at);
-        } catch (ContractRevert e) {
-            return new QueryResult.Reverted(
-                    e.code(), e.getMessage(), e.contract().map(by -> new Outcome.Reverted(by, e.code(), e.values())));
-        } catch (ResourceMeter.Exhausted e) {
-            return new QueryResult.Reverted(
-                    "out-of-resources",
-                    "a query may use " + ContractStateReader.QUERY_LIMIT + " resource units; narrow the query");
-        } catch (ExecutionLimitError e) {
-            return new QueryResult.Reverted("out-of-resources", "the query failed with " + ContractSet.describe(e));
-        } catch (LedgerException e) { // a node failure, such as a store error
-            throw e;
-        } catch (Throwable e) {
-            throw ContractSet.failedQuery(contract.id(), e);
-        }
+        return new QueryRunner(contracts.reading(head), head, reader).run(id, request, state, at);
     }
 
     private <T> T asOf(
@@ -328,6 +296,16 @@ public final class QueryService {
             return held && result instanceof ProofResult.Unknown
                     ? new ProofResult.NotFinalYet("the transaction is pending, but not in a final block yet")
                     : result;
+        });
+    }
+
+    /** Runs a query for a reader, and proves its read set and the further keys. */
+    public CompletableFuture<ProvenQuery> proveQuery(
+            AccountId reader, ProofRequest request, List<ProofRequest.Subject.ValueOf> furtherKeys) {
+        return read(contractQueries, () -> {
+            try (ChainView view = chain.view()) {
+                return ProofGenerator.proveQuery(view, contracts.reading(view.head()), reader, request, furtherKeys);
+            }
         });
     }
 

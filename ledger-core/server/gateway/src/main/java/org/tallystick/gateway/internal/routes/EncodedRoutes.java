@@ -1,7 +1,9 @@
 package org.tallystick.gateway.internal.routes;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -14,6 +16,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofRequest.Subject;
 import org.tallystick.api.ProofResult;
+import org.tallystick.api.ProvenQuery;
 import org.tallystick.api.QueryResult;
 import org.tallystick.api.TransactionStatus;
 import org.tallystick.codec.CanonicalReader;
@@ -189,10 +192,14 @@ public final class EncodedRoutes {
 
     private Bytes query(AuthorizedRequest request) throws InterruptedException, ExecutionException {
         QueryResult result = runQuery(request);
+        chargeIfAborted(request, result);
+        return body(ledger, out -> WireCodec.write(result, out));
+    }
+
+    private void chargeIfAborted(AuthorizedRequest request, QueryResult result) {
         if (result instanceof QueryResult.Reverted reverted && reverted.code().equals(OUT_OF_RESOURCES)) {
             budgets.charge(request.payer(), WorkBudgets.QUERY_PENALTY_MILLIS);
         }
-        return body(ledger, out -> WireCodec.write(result, out));
     }
 
     /** The path has selected the scope, so the body must be the query that the path names. */
@@ -215,12 +222,16 @@ public final class EncodedRoutes {
                     "query " + AccessScope.ofContract(request.parameters()).path(),
                     () -> ledger.state().asReader(request.readerForContracts()).query(contract, query));
         } catch (HttpProblem problem) {
-            if (problem.status() != HttpStatus.GATEWAY_TIMEOUT) {
-                throw problem;
-            }
-            // A client would retry a timeout, and pay the penalty each time.
-            return new QueryResult.Reverted(OUT_OF_RESOURCES, problem.getMessage() + "; narrow the query");
+            return asRevert(problem);
         }
+    }
+
+    /** A client would retry a timeout, and pay the penalty each time. Throws any other problem. */
+    private static QueryResult.Reverted asRevert(HttpProblem problem) {
+        if (problem.status() != HttpStatus.GATEWAY_TIMEOUT) {
+            throw problem;
+        }
+        return new QueryResult.Reverted(OUT_OF_RESOURCES, problem.getMessage() + "; narrow the query");
     }
 
     private Bytes history(AuthorizedRequest request) throws MalformedException {
@@ -285,24 +296,73 @@ public final class EncodedRoutes {
     /** The proof discloses all that the query has read, so the client needs the scope of each namespace in it. */
     private Bytes proveQuery(AuthorizedRequest request)
             throws MalformedException, InterruptedException, ExecutionException {
-        ProofRequest wanted = CanonicalReader.whole(request.takeBytes(), "request", WireCodec::readProofRequest);
-        if (!(wanted.subject() instanceof Subject.AnswerTo answer)) {
+        WireCodec.QueryProofRequest wanted =
+                CanonicalReader.whole(request.takeBytes(), "request", WireCodec::readQueryProofRequest);
+        if (!(wanted.proof().subject() instanceof Subject.AnswerTo answer)) {
             throw HttpProblem.malformed("send other proof requests to " + PREFIX + "proofs");
         }
         String contract = answer.contract().name();
-        authorizer.requireRead(request, AccessScope.ofNamespace(contract));
+        Set<String> allowed = new HashSet<>();
+        requireNamespaces(
+                request,
+                Stream.concat(Stream.of(contract), wanted.furtherKeys().stream().map(Subject.ValueOf::space)),
+                allowed);
         if (!ledger.state().schemas().containsKey(contract)
                 && ledger.state().versions(answer.contract()).join().isEmpty()) {
             return proofBody(new ProofResult.Unknown(ReleaseRules.describeMissing(contract)));
         }
-        ProofResult result = deadline.await("proof of a query of " + contract, () -> ledger.prove(wanted));
-        if (result instanceof ProofResult.Created created) {
-            created.proof().claims().stream()
-                    .flatMap(claim -> claim instanceof Claim.Held held ? Stream.of(held.space()) : Stream.empty())
-                    .distinct()
-                    .forEach(space -> authorizer.requireRead(request, AccessScope.ofNamespace(space)));
+        String kind = "proof of a query of " + contract + nameOf(answer);
+        if (request.head().headers().find(WireCodec.WITH_RESULT_HEADER).isEmpty()) {
+            ProofResult result = deadline.await(kind, () -> ledger.prove(wanted.proof()));
+            requireNamespaces(request, namespacesIn(result), allowed);
+            return proofBody(result);
         }
-        return proofBody(result);
+        ProvenQuery proven = proveAsReader(request, kind, wanted);
+        chargeIfAborted(request, proven.result());
+        requireNamespaces(request, namespacesIn(proven.proof()), allowed);
+        return body(ledger, out -> {
+            WireCodec.write(proven.proof(), out);
+            WireCodec.write(proven.result(), out);
+        });
+    }
+
+    /** Returns a suffix with the name of a query, so that one which hangs does not block the others of its contract. */
+    private String nameOf(Subject.AnswerTo answer) {
+        SchemaDecoder decoder = ledger.state().schemas().get(answer.contract().name());
+        try {
+            return decoder == null ? "" : "/" + decoder.query(answer.query()).type().name();
+        } catch (MalformedException e) {
+            return "";
+        }
+    }
+
+    private ProvenQuery proveAsReader(AuthorizedRequest request, String kind, WireCodec.QueryProofRequest wanted)
+            throws InterruptedException, ExecutionException {
+        try {
+            return deadline.await(
+                    kind,
+                    () -> ledger.state()
+                            .proveQuery(request.readerForContracts(), wanted.proof(), wanted.furtherKeys()));
+        } catch (HttpProblem problem) {
+            QueryResult.Reverted timeout = asRevert(problem);
+            return new ProvenQuery(new ProofResult.Unknown(timeout.message()), timeout);
+        }
+    }
+
+    private static Stream<String> namespacesIn(ProofResult result) {
+        List<Claim> claims =
+                result instanceof ProofResult.Created created ? created.proof().claims() : List.of();
+        return claims.stream()
+                .flatMap(claim -> claim instanceof Claim.Held held ? Stream.of(held.space()) : Stream.empty());
+    }
+
+    /** @param allowed the namespaces that have been checked, to which these are added */
+    private void requireNamespaces(AuthorizedRequest request, Stream<String> namespaces, Set<String> allowed) {
+        for (String space : namespaces.toList()) {
+            if (allowed.add(space)) {
+                authorizer.requireRead(request, AccessScope.ofNamespace(space));
+            }
+        }
     }
 
     /**

@@ -1,10 +1,11 @@
-package org.tallystick.proof;
+package org.tallystick.internal.common.contract.proven;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.StateKeys;
@@ -25,16 +26,26 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
 
-/** A contract state reader backed by the values in a verified proof. */
-record ProvenState(Proof proof, ContractId contract, List<RecordContract> others) implements StateReader {
+/**
+ * A contract's view of state that a verifier has checked, outside a node.
+ *
+ * @param values returns the value of a key in a namespace
+ * @param contracts returns the contract that declares a query
+ */
+public record ProvenState(
+        BiFunction<String, Bytes, Optional<Bytes>> values,
+        Function<Class<?>, RecordContract> contracts,
+        ContractId contract,
+        Optional<AccountId> reader)
+        implements StateReader {
     @Override
     public Optional<Bytes> get(Bytes key) {
-        return provenValue(contract.name(), key);
+        return values.apply(contract.name(), key);
     }
 
     @Override
     public Optional<AccountRecord> account(AccountId account) {
-        Optional<Bytes> value = provenValue(StateKeys.LEDGER, StateKeys.account(account));
+        Optional<Bytes> value = values.apply(StateKeys.LEDGER, StateKeys.account(account));
         try {
             return value.isEmpty() ? Optional.empty() : Optional.of(AccountCodec.decode(value.get()));
         } catch (MalformedException e) {
@@ -42,26 +53,19 @@ record ProvenState(Proof proof, ContractId contract, List<RecordContract> others
         }
     }
 
-    private Optional<Bytes> provenValue(String space, Bytes key) {
-        for (Claim claim : proof.claims()) {
-            if (claim instanceof Claim.Held held
-                    && held.space().equals(space)
-                    && held.key().equals(key)) {
-                return held.value();
-            }
-        }
-        throw new LedgerException("the proof lacks state values that the query needs");
+    private ProvenState of(ContractId other) {
+        return new ProvenState(values, contracts, other, reader);
     }
 
     @Override
     public <R> R query(Query<R> query) throws ContractRevert {
-        for (RecordContract other : others) {
-            if (other.codec().types().contains(query.getClass())) {
-                return other.answer(query, new ProvenState(proof, other.id(), others));
-            }
-        }
-        throw new LedgerException(
-                "the query also needs the contract with " + query.getClass().getName());
+        RecordContract other = contracts.apply(query.getClass());
+        return other.answer(query, of(other.id()));
+    }
+
+    @Override
+    public <R> R queryWithoutReader(Query<R> query) throws ContractRevert {
+        return new ProvenState(values, contracts, contract, Optional.empty()).query(query);
     }
 
     @Override
@@ -75,16 +79,16 @@ record ProvenState(Proof proof, ContractId contract, List<RecordContract> others
     }
 
     private PosixTimeZone timeZone() {
-        return PosixTimeZone.parse(GovernanceState.timeZone(new ProvenState(proof, GovernanceContract.ID, others)));
+        return PosixTimeZone.parse(GovernanceState.timeZone(of(GovernanceContract.ID)));
     }
 
     @Override
     public Membership membership(AccountId account) {
-        return MembersState.membership(new ProvenState(proof, MembersContract.ID, others), account);
+        return MembersState.membership(of(MembersContract.ID), account);
     }
 
     @Override
     public Duration stoppedFor(Instant now) {
-        return new AccessContract().stoppedFor(new ProvenState(proof, AccessContract.ID, others), contract, now);
+        return new AccessContract().stoppedFor(of(AccessContract.ID), contract, now);
     }
 }

@@ -1,0 +1,2 @@
+/** Runs queries over proven state, outside a node. */
+package org.tallystick.internal.common.contract.proven;
