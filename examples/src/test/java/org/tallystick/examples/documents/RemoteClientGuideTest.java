@@ -19,14 +19,12 @@ import org.tallystick.api.CallResult;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.api.EventSubscription;
 import org.tallystick.api.LedgerClient;
-import org.tallystick.api.ProofRequest;
+import org.tallystick.api.TrustFile;
 import org.tallystick.client.RemoteLedger;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.quickstart.Guestbook;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.Hash;
-import org.tallystick.proof.VerificationResult;
 
 /** Runs the code of {@code start/java-client.md}. */
 @Tag("slow")
@@ -58,10 +56,12 @@ class RemoteClientGuideTest {
             node.admitWithReadAccess(account).join();
 
             String address = node.gatewayUri().orElseThrow().toString();
-            call(node.chainId().toHex(), address, address);
+            Path trustFile = directory.resolve("received.json");
+            node.trust().save(trustFile);
+            call(trustFile, address, address);
             try (RemoteLedger ledger = connect(node)) {
                 subscribe(ledger);
-                verify(ledger, writeOnce(node, ledger));
+                writeOnce(node, ledger);
                 readLatest(ledger);
                 readAfter(node, ledger);
             }
@@ -110,8 +110,8 @@ class RemoteClientGuideTest {
         }
     }
 
-    private void call(String chainId, String first, String second) {
-        try (LedgerClient ledger = RemoteLedger.builder(chainId)
+    private void call(Path trustFile, String first, String second) {
+        try (LedgerClient ledger = RemoteLedger.builder(TrustFile.load(trustFile))
                 .gateways(first, second)
                 .signIn(key)
                 .connect()) {
@@ -125,7 +125,7 @@ class RemoteClientGuideTest {
         }
     }
 
-    private Hash writeOnce(Tallystick node, LedgerClient ledger) {
+    private void writeOnce(Tallystick node, LedgerClient ledger) {
         AccountClient account = ledger.account(PrivateKey.generate(new SecureRandom()));
         node.admit(account.id()).join();
         long visitId = 7;
@@ -134,7 +134,7 @@ class RemoteClientGuideTest {
                 .call(new Guestbook.Write("Once"))
                 .join();
 
-        return result.receipt().transactionId();
+        assertThat(result.value()).isEqualTo(2);
     }
 
     private void readLatest(LedgerClient ledger) {
@@ -163,20 +163,5 @@ class RemoteClientGuideTest {
 
         assertThat(stored.join()).isOne();
         subscription.close();
-    }
-
-    private void verify(LedgerClient ledger, Hash transactionId) throws Exception {
-        Guestbook contract = new Guestbook();
-        Guestbook.Read query = new Guestbook.Read(0);
-
-        VerificationResult.Verified sent =
-                ledger.proveAndVerify(ProofRequest.transaction(transactionId)).join();
-
-        ProofRequest request =
-                ProofRequest.answer(contract.id(), contract.codec().encode(query));
-        List<Guestbook.Entry> proven = ledger.proveAndVerify(request).join().answer(contract, query);
-
-        assertThat(sent.call(contract)).contains(new Guestbook.Write("Once"));
-        assertThat(proven).hasSize(2);
     }
 }

@@ -109,6 +109,9 @@ abstract class LedgerClientContract {
     /** Returns the client under test for a running node. */
     abstract LedgerClient clientOf(Ledger opened, HttpGateway gateway);
 
+    /** Checks the failure of a query that exceeds the node's resource limit. */
+    abstract void assertOutOfResources(Throwable failure);
+
     @BeforeAll
     void openLedger(@TempDir Path directory) {
         HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0).limits(RemoteFixture.GENEROUS);
@@ -309,11 +312,8 @@ abstract class LedgerClientContract {
             assertThat(reverted.reason()).contains(new Grants.NoGrant(-7));
             assertThat(reverted.text(Locale.forLanguageTag("nl"))).isEqualTo("Er is geen toekenning -7.");
         });
-        assertThatThrownBy(() -> client.query(new Grants.Endless()).join())
-                .cause()
-                .isInstanceOfSatisfying(
-                        RevertedException.class,
-                        reverted -> assertThat(reverted.code()).isEqualTo("out-of-resources"));
+        assertOutOfResources(
+                client.query(new Grants.Endless()).handle((count, failure) -> failure.getCause()).join());
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.tallystick.client;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.util.List;
 import org.tallystick.api.Ledger;
@@ -16,6 +18,14 @@ class RemoteLedgerClientTest extends LedgerClientContract {
                 .signIn(Town.MUNICIPALITY)
                 .timeout(Duration.ofSeconds(90))
                 .connect();
+    }
+
+    /** No proof shows that a query exceeds the limit. */
+    @Override
+    void assertOutOfResources(Throwable failure) {
+        assertThat(failure)
+                .isInstanceOf(GatewayException.class)
+                .hasMessageContainingAll("narrow the query", "unverifiedReads()");
     }
 
     @Override

@@ -236,6 +236,9 @@ class VerifiedQueriesTest extends RemoteFixture {
         RemoteLedger client = connect(first.uri());
         assertThat(client.query(new FirstShop.Price()).join()).isEqualTo(10);
         Town.release(node, new SecondShop());
+        for (long order = 2; node.state().schemas().get("shop").schema().version() < 2; order++) {
+            Town.call(node, grant(order));
+        }
 
         assertThat(refusalOf(client.query(new FirstShop.Price())::join))
                 .hasMessageContainingAll(

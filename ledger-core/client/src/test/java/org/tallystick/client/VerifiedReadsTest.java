@@ -75,11 +75,14 @@ class VerifiedReadsTest extends RemoteFixture {
         FaultyProxy.Fault fault = request -> {
             String hex = request.forward().toHex();
             String real = Bytes.utf8("125").toHex();
-            int[] places = {inProof ? hex.indexOf("03" + real) : -1, inResult ? hex.lastIndexOf("03" + real) : -1};
+            String lie = Bytes.utf8("999").toHex();
             StringBuilder forged = new StringBuilder(hex);
-            IntStream.of(places)
-                    .filter(at -> at >= 0)
-                    .forEach(at -> forged.replace(at + 2, at + 8, Bytes.utf8("999").toHex()));
+            if (inProof) {
+                forged.replace(hex.indexOf(real), hex.indexOf(real) + real.length(), lie);
+            }
+            if (inResult) {
+                forged.replace(hex.lastIndexOf(real), hex.lastIndexOf(real) + real.length(), lie);
+            }
             request.respond(200, Bytes.fromHex(forged.toString()));
         };
         proxy.on("query-proofs", fault);
