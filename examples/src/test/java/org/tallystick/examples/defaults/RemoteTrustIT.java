@@ -26,9 +26,9 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.store.LogContract;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.internal.common.files.AtomicFiles;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.Proof;
+import org.tallystick.support.AtomicFiles;
 
 /** A remote client of a ledger that has grown, while its founder serves an early copy. */
 @Timeout(180)
