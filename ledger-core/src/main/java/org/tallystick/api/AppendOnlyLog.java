@@ -1,8 +1,11 @@
 package org.tallystick.api;
 
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.tallystick.contract.Call;
@@ -15,10 +18,11 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 import org.tallystick.proof.LogEntryProof;
+import org.tallystick.proof.LogExport;
 
 /**
  * A named append-only log on a ledger; see {@link LedgerClient#log}. The first account that writes to a name owns the log, and
- * decides who else may append. Immutable and thread-safe; no method blocks.
+ * decides who else may append. Immutable and thread-safe; only {@code export} blocks.
  *
  * <p>A write completes when it is final. Its future fails with {@link RevertedException} if the ledger refuses it, and with
  * {@link SubmitException} if it is not known to be final. An argument beyond its limit throws
@@ -128,6 +132,70 @@ public final class AppendOnlyLog {
      */
     public CompletableFuture<LogContract.Page> read(long from, int limit) {
         return checked(ledger.query(new LogContract.Read(name, from, limit)));
+    }
+
+    /** Returns a page of entries that starts with the first one at or after a time. Continue with {@link #read(long, int)}. */
+    public CompletableFuture<LogContract.Page> read(Instant since, int limit) {
+        return indexAt(since).thenCompose(from -> read(from, limit));
+    }
+
+    /** Returns the index of the first entry at or after a time, or the {@link #size} if there is none. It takes about log₂ n reads. */
+    public CompletableFuture<Long> indexAt(Instant time) {
+        Objects.requireNonNull(time, "time");
+        return size().thenCompose(size -> search(time, 0, size));
+    }
+
+    /** Times never decrease along a log, since those of blocks do not. */
+    private CompletableFuture<Long> search(Instant time, long low, long high) {
+        if (low == high) {
+            return CompletableFuture.completedFuture(low);
+        }
+        long middle = (low + high) >>> 1;
+        return ledger.query(new LogContract.Get(name, middle))
+                .thenCompose(entry -> entry.orElseThrow().time().isBefore(time)
+                        ? search(time, middle + 1, high)
+                        : search(time, low, middle));
+    }
+
+    /**
+     * Writes all entries to a new file, with a proof that an auditor {@linkplain LogExport#verify verifies} offline. Blocks until
+     * the file is complete and durable; a failure or an interrupt leaves none. The log may grow meanwhile.
+     *
+     * @return the number of entries
+     * @throws LedgerException if the log has no entries, the file exists or cannot be written, or no proof is available
+     */
+    public long export(Path file) {
+        return export(0, Long.MAX_VALUE, file);
+    }
+
+    /**
+     * Like {@link #export(Path)}, for a range. The file discloses no other entry.
+     *
+     * @param to the index after the last entry; the export ends earlier if the log does
+     */
+    public long export(long from, long to, Path file) {
+        return export(from, to, file, (written, total) -> {});
+    }
+
+    /** Like {@link #export(long, long, Path)}. It reports how many entries are written, and their total, on this thread. */
+    public long export(long from, long to, Path file, BiConsumer<Long, Long> progress) {
+        return new LogExporter(ledger, this, file, progress).byIndex(from, to);
+    }
+
+    /**
+     * Like {@link #export(Path)}, for the entries of a period. To prove that there are no others, the file has the sender, time and
+     * hash of the entry before them and of the one after them.
+     *
+     * @param since inclusive
+     * @param until exclusive
+     */
+    public long export(Instant since, Instant until, Path file) {
+        return export(since, until, file, (written, total) -> {});
+    }
+
+    /** Like {@link #export(Instant, Instant, Path)}. It reports how many entries are written, and their total, on this thread. */
+    public long export(Instant since, Instant until, Path file, BiConsumer<Long, Long> progress) {
+        return new LogExporter(ledger, this, file, progress).byTime(since, until);
     }
 
     /** Returns the number of entries, which is also the index of the next one; 0 if the log does not exist. */

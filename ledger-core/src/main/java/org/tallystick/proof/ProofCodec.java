@@ -15,6 +15,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.common.codec.EncodedTransaction;
 import org.tallystick.internal.common.codec.KeyProofCodec;
 import org.tallystick.internal.common.codec.ReceiptCodec;
+import org.tallystick.internal.common.merkle.SaltedLeaves;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -31,7 +32,6 @@ final class ProofCodec {
     private static final Bytes MAGIC = Bytes.utf8("tallystick/proof");
     private static final int VERSION = 1;
     private static final int MAX_HEADER = 4 << 10;
-    private static final int ENTRY_SALT_SIZE = 16;
     private static final int INCLUDED = 1;
     private static final int ENDED = 2;
     private static final int HELD = 3;
@@ -161,7 +161,7 @@ final class ProofCodec {
         String log = in.text("log", StoreRecords.MAX_NAME);
         long segment = in.u64("segment");
         long index = in.u64("index of the entry");
-        Bytes salt = in.raw("salt", ENTRY_SALT_SIZE);
+        Bytes salt = in.raw("salt", SaltedLeaves.SALT_SIZE);
         boolean isBinary = readFlag(in, "bytes");
         Bytes bytes = in.bytes16("content", Content.MAX_BYTES);
         Content content = isBinary ? Content.of(bytes) : Content.of(bytes.toUtf8());
@@ -186,11 +186,11 @@ final class ProofCodec {
         return new Claim.Held(space, key, value, KeyProofCodec.read(in));
     }
 
-    private static void writeHeader(CanonicalWriter out, BlockHeader header) {
+    static void writeHeader(CanonicalWriter out, BlockHeader header) {
         out.bytes16(HeaderCodec.encode(header));
     }
 
-    private static BlockHeader readHeader(CanonicalReader in) throws MalformedException {
+    static BlockHeader readHeader(CanonicalReader in) throws MalformedException {
         return HeaderCodec.decode(in.bytes16("block header", MAX_HEADER));
     }
 
@@ -198,7 +198,7 @@ final class ProofCodec {
         return in.bytes32("certificate", MAX_CERTIFICATE);
     }
 
-    private static boolean readFlag(CanonicalReader in, String what) throws MalformedException {
+    static boolean readFlag(CanonicalReader in, String what) throws MalformedException {
         int flag = in.u8("presence of the " + what);
         if (flag > 1) {
             throw new MalformedException("presence of the " + what + " is " + flag + ", not 0 or 1");
@@ -206,12 +206,12 @@ final class ProofCodec {
         return flag == 1;
     }
 
-    private static void writePath(CanonicalWriter out, List<Hash> path) {
+    static void writePath(CanonicalWriter out, List<Hash> path) {
         out.u8(path.size());
         path.forEach(out::hash);
     }
 
-    private static List<Hash> readPath(CanonicalReader in) throws MalformedException {
+    static List<Hash> readPath(CanonicalReader in) throws MalformedException {
         int count = in.u8("length of a path");
         if (count > Claim.MAX_PATH) {
             throw new MalformedException("a path has at most " + Claim.MAX_PATH + " hashes, not " + count);

@@ -25,7 +25,7 @@ import org.tallystick.contract.store.StoreRecords.Name;
 import org.tallystick.contract.store.StoreRecords.Writer;
 import org.tallystick.internal.common.contract.SystemContext;
 import org.tallystick.internal.common.merkle.MerkleProofs;
-import org.tallystick.internal.common.merkle.MerkleTree;
+import org.tallystick.internal.common.merkle.SaltedLeaves;
 import org.tallystick.internal.common.schema.SinceProtocol;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -252,7 +252,7 @@ public final class LogContract extends RecordContract {
         /** Checks the salt, and copies the list. */
         public EntryPath {
             siblings = List.copyOf(siblings);
-            if (segment < 0 || salt.size() != SegmentTree.SALT_SIZE) {
+            if (segment < 0 || salt.size() != SaltedLeaves.SALT_SIZE) {
                 throw new IllegalArgumentException("a segment's number is at least 0, and a salt has 16 bytes");
             }
         }
@@ -330,7 +330,7 @@ public final class LogContract extends RecordContract {
     public record Segment(long index, int count, AccountId sender, Instant time, Hash transaction, Hash root) {
         /** Returns whether a path leads from an entry with an index in the log to the root of this segment. */
         public boolean contains(long entryIndex, EntryPath path) {
-            Hash leaf = MerkleTree.leafHash(SegmentTree.leaf(path.salt(), path.content()));
+            Hash leaf = SegmentTree.leaf(new SaltedLeaves(), path.salt(), path.content());
             return entryIndex >= index
                     && MerkleProofs.verifyInclusion(leaf, entryIndex - index, count, path.siblings(), root);
         }
