@@ -2,6 +2,7 @@ package org.tallystick.cli.internal.poll;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -13,6 +14,7 @@ import org.tallystick.ballot.contract.PollRecords.Overview;
 import org.tallystick.ballot.contract.PollRecords.Phase;
 import org.tallystick.ballot.contract.PollRecords.QuestionResult;
 import org.tallystick.ballot.contract.model.Question;
+import org.tallystick.cli.internal.proof.TrustReport;
 import org.tallystick.codec.JsonText;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.SafeText;
@@ -22,10 +24,14 @@ import org.tallystick.proof.VerificationResult;
  * The {@code poll verify} report for a valid record. Text from the record is quoted, so that it cannot spoof a verdict.
  *
  * @param proof present if it ties the record to a ledger
+ * @param trust what that proof rests on
  * @param rows what that proof shows of the poll, already compared with the record
  */
 record PollRecordReport(
-        PollVerifier.Valid record, Optional<VerificationResult.Verified> proof, Optional<Overview> rows) {
+        PollVerifier.Valid record,
+        Optional<VerificationResult.Verified> proof,
+        Optional<TrustReport> trust,
+        Optional<Overview> rows) {
     private boolean isVoid() {
         return phase().equals(Optional.of(Phase.VOID));
     }
@@ -86,11 +92,9 @@ record PollRecordReport(
         lines.add("Last event:  " + record.lastEvent().toHex());
         lines.add("Ledger:      "
                 + proof.map(PollRecordReport::describeLedgerBinding)
-                        .orElse("not checked; give --proof and --genesis for that"));
+                        .orElse("not checked; give --proof and --trust for that"));
         chainId().ifPresent(id -> lines.add("Chain id:    " + id));
-        proof.ifPresent(verified -> verified.recoveries()
-                .forEach(recovery ->
-                        lines.add("This holds only by the " + recovery.describe() + ", which you accepted.")));
+        trust.ifPresent(report -> lines.addAll(report.lines()));
         record.result().ifPresent(counts -> {
             for (int i = 0; i < counts.size(); i++) {
                 Question question = record.questions().get(i);
@@ -144,6 +148,12 @@ record PollRecordReport(
     }
 
     Map<String, Object> json() {
+        Map<String, Object> json = new LinkedHashMap<>(recordJson());
+        trust.ifPresent(report -> json.putAll(report.json()));
+        return json;
+    }
+
+    private Map<String, Object> recordJson() {
         String withoutResult = hasEndedUndecrypted() ? phase().orElseThrow().name() : "NO_RESULT";
         return JsonText.object(
                 "verdict",

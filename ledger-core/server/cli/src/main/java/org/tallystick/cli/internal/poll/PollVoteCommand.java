@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -14,14 +13,12 @@ import org.tallystick.ballot.contract.PollRecords.Overview;
 import org.tallystick.ballot.contract.PollRecords.Vote;
 import org.tallystick.ballot.contract.PollRecords.Voter;
 import org.tallystick.cli.internal.command.CommandContext;
-import org.tallystick.cli.internal.command.EnginePluginOption;
 import org.tallystick.cli.internal.command.Local;
 import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.cli.internal.console.Reply;
-import org.tallystick.cli.internal.proof.CheckProofCommand;
+import org.tallystick.cli.internal.proof.TrustOptions;
 import org.tallystick.internal.common.files.InputFiles;
 import org.tallystick.model.Bytes;
-import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.proof.LightClient;
 import picocli.CommandLine.Command;
@@ -49,7 +46,7 @@ final class PollVoteCommand implements Local {
             description = "The gateway of a relay, as https://HOST. Repeatable.")
     private List<URI> gateways;
 
-    @Option(names = "--chain", required = true, paramLabel = "ID", description = "The chain id, from the letter.")
+    @Option(names = "--chain", paramLabel = "ID", description = "The chain id, from the letter; or give --trust.")
     private Hash chainId;
 
     @Option(
@@ -60,20 +57,8 @@ final class PollVoteCommand implements Local {
                     + " none, for a blank vote. May be /dev/stdin.")
     private Path ballotFile;
 
-    @Option(
-            names = "--checkpoint",
-            paramLabel = "FILE",
-            description = "A later trusted block, so that keys from earlier epochs are no longer trusted.")
-    private Path checkpoint;
-
-    @Option(
-            names = "--accept-recovery",
-            paramLabel = "ID",
-            description = "Follow the recovery with this id, as confirmed by the current governors.")
-    private List<Hash> recoveries = new ArrayList<>();
-
     @Mixin
-    private EnginePluginOption engineJars;
+    private TrustOptions trust;
 
     @Parameters(index = "0", paramLabel = "POLL", description = "The poll's id.")
     private String poll;
@@ -129,12 +114,21 @@ final class PollVoteCommand implements Local {
     }
 
     private LightClient lightClient() throws IOException {
-        Genesis genesis = RelayVoter.genesis(gateways, chainId);
-        if (engineJars.registry().find(genesis.engine()).isEmpty()) {
+        if (!trust.hasFile() && chainId == null) {
+            throw Exit.USAGE.because("give --trust with the ledger's trust file, or --chain with its id");
+        } else if (!trust.hasFile()) {
+            trust.useGenesis(RelayVoter.genesis(gateways, chainId));
+        }
+        Hash trusted = trust.trust().checkpoint().chainId();
+        if (chainId != null && !chainId.equals(trusted)) {
+            throw Exit.OTHER_LEDGER.because("the trust file is of the ledger " + trusted + ", not " + chainId);
+        }
+        if (!trust.knowsEngine()) {
             throw Exit.USAGE.because(
                     "the CLI cannot read the certificates of that ledger; name its engine's jar with --engine-jar");
         }
-        return CheckProofCommand.lightClient(genesis, engineJars, Optional.ofNullable(checkpoint), recoveries);
+        trust.requireAcceptedSigners();
+        return trust.lightClient();
     }
 
     private Reply show(RelayVoter voter, Overview overview, String code) throws IOException {

@@ -2,25 +2,20 @@ package org.tallystick.cli.internal.poll;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import org.tallystick.api.GenesisFile;
 import org.tallystick.ballot.PollVerifier;
 import org.tallystick.ballot.contract.Poll;
 import org.tallystick.ballot.contract.PollRecords.Overview;
 import org.tallystick.ballot.contract.PollRecords.OverviewOf;
 import org.tallystick.ballot.contract.model.PollFault;
 import org.tallystick.cli.internal.command.CommandContext;
-import org.tallystick.cli.internal.command.EnginePluginOption;
+import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.cli.internal.proof.CheckProofCommand;
+import org.tallystick.cli.internal.proof.TrustOptions;
 import org.tallystick.contract.ContractRevert;
-import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
-import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
-import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -54,44 +49,19 @@ public final class VerifyPollCommand {
     @Option(names = "--unfinished", description = "Exit with 0 for a valid record without a result too.")
     private boolean mayBeUnfinished;
 
-    @ArgGroup(exclusive = false)
-    private LedgerOptions ledger;
-
-    static final class LedgerOptions {
-        @Option(
-                names = "--proof",
-                required = true,
-                paramLabel = "FILE",
-                description = "The proof that came with the record.")
-        private Path proof;
-
-        @Option(
-                names = "--genesis",
-                required = true,
-                paramLabel = "GENESIS",
-                description = "The genesis of the ledger, from a source that you trust.")
-        private Path genesis;
-
-        @Option(
-                names = "--checkpoint",
-                paramLabel = "FILE",
-                description = "A later trusted block, so that keys from earlier epochs are no longer trusted.")
-        private Path checkpoint;
-
-        @Option(
-                names = "--accept-recovery",
-                paramLabel = "ID",
-                description = "Follow the recovery with this id, as confirmed by the current governors.")
-        private List<Hash> recoveries = new ArrayList<>();
-    }
+    @Option(names = "--proof", paramLabel = "FILE", description = "The proof that came with the record; needs --trust.")
+    private Path proofFile;
 
     @Mixin
-    private EnginePluginOption engineJars;
+    private TrustOptions trust;
 
     /** Prints what the record shows or why it is rejected, and returns the exit code. */
     public int run(CommandContext program) {
+        if (proofFile == null && trust.areGiven()) {
+            throw Exit.USAGE.because("give --proof too; without it the record is not compared with a ledger");
+        }
         try {
-            return ledger == null ? verify(program, Optional.empty()) : verifyWithProof(program);
+            return proofFile == null ? verify(program, Optional.empty()) : verifyWithProof(program);
         } catch (LedgerException e) {
             return fail(program, CANNOT_RUN, "CANNOT_RUN", e.getMessage());
         } catch (IOException e) {
@@ -104,16 +74,18 @@ public final class VerifyPollCommand {
 
     /** Checks the proof first: it takes milliseconds, whereas the record may take minutes. */
     private int verifyWithProof(CommandContext program) throws IOException {
-        LightClient client = CheckProofCommand.lightClient(
-                GenesisFile.load(ledger.genesis),
-                engineJars,
-                Optional.ofNullable(ledger.checkpoint),
-                ledger.recoveries);
-        VerificationResult result = client.verify(CheckProofCommand.read(ledger.proof));
+        VerificationResult result = trust.lightClient().verify(CheckProofCommand.read(proofFile));
         if (result instanceof VerificationResult.Rejected rejected) {
-            return reject(program, "PROOF", ledger.proof + " proves nothing: " + rejected.message());
+            return reject(program, "PROOF", proofFile + " proves nothing: " + explain(rejected));
         }
         return verify(program, Optional.of((VerificationResult.Verified) result));
+    }
+
+    /** The command {@code prove} does not make a record's proof, so its options are no remedy. */
+    private String explain(VerificationResult.Rejected rejected) {
+        return rejected.reason() == VerificationResult.Reason.ONE_SIGNER
+                ? trust.explain(rejected.reason(), rejected.message())
+                : rejected.message();
     }
 
     private int verify(CommandContext program, Optional<VerificationResult.Verified> proof) throws IOException {
@@ -134,7 +106,7 @@ public final class VerifyPollCommand {
                 return reject(program, "NOT_THE_LEDGERS", difference.get());
             }
         }
-        PollRecordReport report = new PollRecordReport(record, proof, rows);
+        PollRecordReport report = new PollRecordReport(record, proof, proof.map(trust::report), rows);
         program.print(report.text(), report.json());
         return record.result().isPresent() || report.hasEndedUndecrypted() || mayBeUnfinished ? VALID : NO_RESULT;
     }

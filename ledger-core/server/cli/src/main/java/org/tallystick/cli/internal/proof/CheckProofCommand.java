@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,24 +18,20 @@ import org.tallystick.anchor.AnchoredProof;
 import org.tallystick.anchor.HistoryHead;
 import org.tallystick.anchor.notary.NotaryProof;
 import org.tallystick.anchor.notary.NotaryVerdict;
-import org.tallystick.api.GenesisFile;
+import org.tallystick.api.TrustFile;
 import org.tallystick.cli.internal.command.CommandContext;
-import org.tallystick.cli.internal.command.EnginePluginOption;
 import org.tallystick.cli.internal.console.AtomicFileWriter;
 import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.common.files.InputFiles;
 import org.tallystick.model.Bytes;
-import org.tallystick.model.Genesis;
-import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.Proof;
 import org.tallystick.proof.VerificationResult;
-import org.tallystick.spi.consensus.ConsensusEngine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,7 +42,7 @@ import picocli.CommandLine.Parameters;
         name = CheckProofCommand.NAME,
         description = {
             "Check a proof file offline.",
-            "Contacts no node, and trusts only the genesis or a checkpoint. Reports what is proven, who attested it, and when."
+            "Contacts no node, and trusts only the trust file. Reports what is proven, who attested it, and when."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -77,18 +72,14 @@ public final class CheckProofCommand {
             description = "Files to compare with a notary's proof.")
     private List<Path> documents = new ArrayList<>();
 
-    @Option(
-            names = "--genesis",
-            required = true,
-            paramLabel = "GENESIS",
-            description = "The genesis of the ledger, from a source that you trust.")
-    private Path genesisFile;
+    @Mixin
+    private TrustOptions trust;
 
     @Option(
-            names = "--checkpoint",
+            names = "--save-trust",
             paramLabel = "FILE",
-            description = "A later trusted block, so that keys from earlier epochs are no longer trusted.")
-    private Path checkpointFile;
+            description = "Where to save the renewed trust file, if the proof is valid. Implies --require-continuity.")
+    private Path nextTrustFile;
 
     @Option(
             names = "--save-checkpoint",
@@ -102,19 +93,6 @@ public final class CheckProofCommand {
     private boolean requiresContinuity;
 
     @Option(
-            names = "--trusting-days",
-            paramLabel = "DAYS",
-            description =
-                    "Trusting period: reject an older genesis or checkpoint. Default with staking: 2/3 of the unbonding delay.")
-    private Integer trustingDays;
-
-    @Option(
-            names = "--accept-recovery",
-            paramLabel = "ID",
-            description = "Follow the recovery with this id, as confirmed by the current governors.")
-    private List<Hash> recoveries = new ArrayList<>();
-
-    @Option(
             names = "--extends",
             paramLabel = "FILE",
             description = "An older anchor, to compare with a proof of the ledger's history.")
@@ -122,9 +100,6 @@ public final class CheckProofCommand {
 
     @Mixin
     private WitnessOptions witnesses;
-
-    @Mixin
-    private EnginePluginOption engineJars;
 
     /**
      * Help exits with 0, like a valid proof. The sender chooses the proof's file name, so a name such as {@code -h.proof} must
@@ -155,38 +130,24 @@ public final class CheckProofCommand {
     }
 
     private int check(CommandContext program) throws IOException {
-        Genesis genesis = GenesisFile.load(genesisFile);
-        LightClient client = lightClient(genesis, engineJars, Optional.ofNullable(checkpointFile), recoveries);
-        if (trustingDays != null) {
-            client = client.movedTo(withPeriod(genesis, client.trusted()));
-        }
-        if (requiresContinuity) {
+        LightClient client = trust.lightClient();
+        if (requiresContinuity || nextTrustFile != null) {
             client = client.requiringContinuity();
+        }
+        if (olderAnchorFile != null) { // the root is compared with the anchor's
+            client = client.acceptingUnlinkedHistory();
         }
         Bytes content = read(file);
         try {
             return NotaryProof.isNotaryProof(content) || !documents.isEmpty()
-                    ? checkNotarized(program, genesis, client, content)
-                    : checkLedgerProof(program, genesis, client, content);
+                    ? checkNotarized(program, client, content)
+                    : checkLedgerProof(program, client, content);
         } catch (ProofRejectedException rejection) {
             return reject(program, rejection.reason, rejection.getMessage());
         }
     }
 
-    private Checkpoint withPeriod(Genesis genesis, Checkpoint trusted) {
-        if (trustingDays < 1 || trustingDays > Checkpoint.Trust.MAX_PERIOD.toDays()) {
-            throw Exit.USAGE.because("--trusting-days is from 1 to " + Checkpoint.Trust.MAX_PERIOD.toDays());
-        }
-        Instant since = trusted.height() == 0
-                ? Instant.ofEpochMilli(genesis.timestamp())
-                : trusted.trust()
-                        .orElseThrow(() -> new LedgerException(checkpointFile + " does not state the time of its block,"
-                                + " so --trusting-days cannot be applied to it."))
-                        .since();
-        return trusted.trustedFor(since, Duration.ofDays(trustingDays));
-    }
-
-    private int checkLedgerProof(CommandContext program, Genesis genesis, LightClient client, Bytes content)
+    private int checkLedgerProof(CommandContext program, LightClient client, Bytes content)
             throws IOException, ProofRejectedException {
         AnchoredProof parts;
         try {
@@ -196,42 +157,47 @@ public final class CheckProofCommand {
         }
         VerificationResult result = client.verify(parts.proof());
         if (result instanceof VerificationResult.Rejected rejected) {
-            boolean mayBeOlder = rejected.reason() == VerificationResult.Reason.NOT_FROM_HERE && checkpointFile != null;
-            String advice = mayBeOlder
-                    ? "; if it is older than the checkpoint, ask for a new one that is made with prove --since "
-                            + client.trusted().config().epoch()
-                    : "";
-            throw new ProofRejectedException(rejected.reason().name(), rejected.message() + advice);
+            throw new ProofRejectedException(
+                    rejected.reason().name(), trust.explain(rejected.reason(), rejected.message()));
         }
         VerificationResult.Verified verified = (VerificationResult.Verified) result;
         Optional<AnchorVerdict> anchor = verifyAnchor(verified, parts.evidence());
 
-        ProofSchemas schemas = new ProofSchemas(genesis);
+        ProofSchemas schemas = new ProofSchemas(trust.trust().genesis());
         Optional<String> warning = addSidecarSchemas(client, verified.proof(), schemas);
-        List<String> report = new ArrayList<>(
-                new ProofReport(genesis, engineOf(genesis, engineJars), client.trusted(), verified, schemas).lines());
+        List<String> report = new ArrayList<>(new ProofReport(trust, verified, schemas).lines());
         warning.ifPresent(report::add);
         return conclude(program, verified, ProofVerdict.of(verified), anchor, report);
     }
 
     /** If documents are given, the file must be a notary proof, so that an unrelated valid proof cannot appear to cover them. */
-    private int checkNotarized(CommandContext program, Genesis genesis, LightClient client, Bytes content)
+    private int checkNotarized(CommandContext program, LightClient client, Bytes content)
             throws IOException, ProofRejectedException {
         NotaryVerdict verdict = NotaryProof.verify(content, client);
         if (verdict instanceof NotaryVerdict.Unproven unproven) {
-            boolean isTooOld = unproven.reason() == VerificationResult.Reason.NOT_FROM_HERE;
-            String advice = isTooOld ? "; its owner gets a newer one with anchor derive-proof --prove-again" : "";
-            throw new ProofRejectedException(unproven.reason().name(), unproven.message() + advice);
+            throw new ProofRejectedException(unproven.reason().name(), explain(unproven));
         }
         NotaryVerdict.Proven proven = (NotaryVerdict.Proven) verdict;
         Optional<AnchorVerdict> anchor = verifyAnchor(proven.ledger(), proven.anchor());
 
         NotaryReport notary = new NotaryReport(proven, NotaryCommands.hash(documents));
         ProofReport ofLedger = new ProofReport(
-                genesis, engineOf(genesis, engineJars), client.trusted(), proven.ledger(), new ProofSchemas(genesis));
+                trust, proven.ledger(), new ProofSchemas(trust.trust().genesis()));
         List<String> report = new ArrayList<>(ofLedger.linesAbout(notary.lines()));
         boolean isWitnessed = anchor.orElse(null) instanceof AnchorVerdict.Witnessed;
         return conclude(program, proven.ledger(), notary.verdict(isWitnessed), anchor, report);
+    }
+
+    /** The command {@code prove} cannot make a notary's proof, so its options are no remedy. */
+    private String explain(NotaryVerdict.Unproven unproven) {
+        String renewal = "; its owner gets a newer one with anchor derive-proof --prove-again";
+        return switch (unproven.reason()) {
+            case NOT_FROM_HERE -> unproven.message() + renewal;
+            case ONE_SIGNER ->
+                trust.explain(unproven.reason(), unproven.message())
+                        + (trust.trust().hasCheckpoint() ? renewal : "");
+            default -> unproven.message();
+        };
     }
 
     private Optional<AnchorVerdict> verifyAnchor(
@@ -276,17 +242,33 @@ public final class CheckProofCommand {
             report.add(AnchorCommands.describeContinuity(continuity, older, verified.proof()));
             isOfSameHistory = continuity == Continuity.EXTENDED;
         }
-        if (nextCheckpointFile != null && isOfSameHistory) {
-            AtomicFileWriter.write(
-                    nextCheckpointFile, verified.checkpoint().toBytes().toArray());
+        if (isOfSameHistory) {
+            save(verified, report);
         }
         verdict = verdict.provided(isOfSameHistory, ProofVerdict.NOT_EXTENDED);
 
         List<String> lines = report.stream().map(SafeText::line).toList();
         Map<String, Object> json = new LinkedHashMap<>(JsonText.object("verdict", verdict, "report", lines));
+        json.putAll(trust.report(verified).json());
         existedBy.ifPresent(time -> json.put("existedBy", time.toString()));
         program.print(String.join("\n", lines) + "\n" + verdict.line, json);
         return verdict.exitCode;
+    }
+
+    private void save(VerificationResult.Verified verified, List<String> report) throws IOException {
+        Checkpoint next = verified.checkpoint();
+        if (nextTrustFile != null) {
+            new TrustFile(trust.trust().genesis(), next).save(nextTrustFile);
+            report.add(nextTrustFile + " has the checkpoint at block " + next.height() + ".");
+        }
+        if (nextCheckpointFile != null) {
+            AtomicFileWriter.write(nextCheckpointFile, next.toBytes().toArray());
+            Checkpoint before = trust.trust().checkpoint();
+            if (before.height() > 0 && !next.equals(before) && !verified.isLinkedTo(before)) {
+                report.add(nextCheckpointFile + " has block " + next.height() + ", which may be on another branch than"
+                        + " your checkpoint; --require-continuity prevents that.");
+            }
+        }
     }
 
     private int reject(CommandContext program, String reason, String message) {
@@ -312,41 +294,6 @@ public final class CheckProofCommand {
             return Optional.empty();
         }
         return Optional.of(beside + " proves nothing, so records of later versions are shown as bytes.");
-    }
-
-    /** A client that trusts the genesis, or a later checkpoint of that ledger. */
-    public static LightClient lightClient(
-            Genesis genesis, EnginePluginOption engineJars, Optional<Path> checkpointFile, List<Hash> recoveries)
-            throws IOException {
-        ConsensusEngine engine = engineOf(genesis, engineJars);
-        Checkpoint trusted =
-                checkpointFile.isPresent() ? loadCheckpoint(genesis, checkpointFile.get()) : Checkpoint.of(genesis);
-        return LightClient.at(trusted, engine::finalityVerifier).acceptingRecoveries(recoveries);
-    }
-
-    private static ConsensusEngine engineOf(Genesis genesis, EnginePluginOption engineJars) {
-        return engineJars
-                .registry()
-                .find(genesis.engine())
-                .orElseThrow(() -> new LedgerException("The ledger " + SafeText.quote(genesis.network())
-                        + " runs the engine " + genesis.engine() + ", whose certificates the CLI cannot read."
-                        + " Name its jar with --engine-jar."));
-    }
-
-    private static Checkpoint loadCheckpoint(Genesis genesis, Path checkpointFile) throws IOException {
-        Checkpoint first = Checkpoint.of(genesis);
-        try {
-            Checkpoint later = Checkpoint.read(read(checkpointFile));
-            if (!later.chainId().equals(first.chainId())) {
-                throw new LedgerException(checkpointFile + " is a checkpoint of another ledger, " + later.chainId());
-            }
-            if (first.trust().isPresent() && later.trust().isEmpty()) {
-                throw new LedgerException(checkpointFile + " never expires, as a checkpoint of this ledger must.");
-            }
-            return later;
-        } catch (MalformedException e) {
-            throw new LedgerException(checkpointFile + " is not a checkpoint: " + e.getMessage(), e);
-        }
     }
 
     public static Bytes read(Path file) throws IOException {

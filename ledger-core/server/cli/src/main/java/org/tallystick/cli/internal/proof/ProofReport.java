@@ -27,37 +27,29 @@ import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.SafeText;
 import org.tallystick.model.Transaction;
-import org.tallystick.model.ValidatorSet;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.ErasureReceipts;
 import org.tallystick.proof.Proof;
-import org.tallystick.proof.RecoveryNotice;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.decoder.SchemaDecoder;
-import org.tallystick.spi.consensus.ConsensusEngine;
 
 /** Human-readable report of a valid proof. The caller escapes each line before printing it. */
 final class ProofReport {
     private final Genesis genesis;
-    private final ConsensusEngine engine;
+    private final TrustReport trustReport;
     private final Checkpoint trusted;
     private final VerificationResult.Verified verified;
     private final ProofSchemas schemas;
     private final List<String> lines = new ArrayList<>();
 
-    ProofReport(
-            Genesis genesis,
-            ConsensusEngine engine,
-            Checkpoint trusted,
-            VerificationResult.Verified verified,
-            ProofSchemas schemas) {
+    ProofReport(TrustOptions trust, VerificationResult.Verified verified, ProofSchemas schemas) {
         this.schemas = schemas;
-        this.trusted = trusted;
-        this.genesis = genesis;
-        this.engine = engine;
+        this.trusted = trust.trust().checkpoint();
+        this.genesis = trust.trust().genesis();
+        this.trustReport = trust.report(verified);
         this.verified = verified;
     }
 
@@ -92,11 +84,13 @@ final class ProofReport {
             lines.add("- That block lies below block " + attested.height() + ", " + verified.attested() + ", of "
                     + time(attested.timestamp()) + ", which is final.");
         }
-        attestation();
-        trustAnchor(proof);
-        for (RecoveryNotice recovery : verified.recoveries()) {
-            lines.add("This holds only by the " + recovery.describe() + ", which you accepted.");
+        if (!attested.nextConfigHash().equals(attested.configHash()) && attested.height() > trusted.height()) {
+            lines.add("Block " + attested.height()
+                    + " ends its epoch. A checkpoint saved from this proof still trusts the validators"
+                    + " and governors of that epoch.");
         }
+        lines.add("Times are block timestamps, as the signers state them.");
+        lines.addAll(trustReport.lines());
         return lines;
     }
 
@@ -164,11 +158,19 @@ final class ProofReport {
         } else if (claim instanceof Claim.Logged logged) {
             entry(logged.entry().orElseThrow());
         } else if (claim instanceof Claim.Continues continues) {
-            lines.add("- The history of its first " + continues.size() + " blocks still has the root "
-                    + continues.root() + "; nothing of it was changed.");
+            history(continues);
         } else if (claim instanceof Claim.Link link) {
             lines.add("- Its chain has the block " + link.block() + " at height " + link.height() + ".");
         }
+    }
+
+    /** The root is the signers' own statement. Only the link compares their chain with what the verifier has seen. */
+    private void history(Claim.Continues continues) {
+        lines.add("- The history of its first " + continues.size() + " blocks has the root " + continues.root() + ".");
+        lines.add(
+                trustReport.isLinked()
+                        ? "- Its blocks up to block " + trusted.height() + " are unchanged since your checkpoint."
+                        : "    That root alone does not show whether blocks were replaced.");
     }
 
     private void transaction(Claim.Included included) {
@@ -307,56 +309,6 @@ final class ProofReport {
 
     private static String pathOf(Outcome.Reverted reverted) {
         return reverted.path().stream().map(ContractId::name).collect(Collectors.joining(" > "));
-    }
-
-    private void attestation() {
-        ValidatorSet set = verified.checkpoint().config().validators();
-        long power = set.powerOf(i -> verified.attestors().contains(set.get(i)));
-        String needed = set.hasPowers()
-                ? "with a power of " + power + " of " + set.totalPower() + "; " + set.quorum() + " is needed"
-                : engine.requiredOnline(set) + " are needed";
-        if (verified.attestors().isEmpty()) {
-            lines.add("Attested by the rule of the engine " + genesis.engine() + ", whose proofs name no validators.");
-        } else {
-            lines.add("Attested by " + verified.attestors().size() + " of " + set.size() + " validators ("
-                    + needed + "): "
-                    + verified.attestors().stream()
-                            .map(validator -> SafeText.quote(validator.name()))
-                            .collect(Collectors.joining(", "))
-                    + ".");
-        }
-    }
-
-    /** Reports the proof's trust assumptions. */
-    private void trustAnchor(Proof proof) {
-        boolean fromGenesis = trusted.height() == 0
-                && trusted.block().equals(Hash.ZERO)
-                && trusted.config().equals(genesis.config());
-        String anchor = fromGenesis ? "the genesis" : "the checkpoint at block " + trusted.height();
-        int attestedSteps = proof.steps().size() - verified.recoveries().size();
-        if (attestedSteps > 0) {
-            lines.add(
-                    "The validators or their rules changed " + (attestedSteps == 1 ? "once" : attestedSteps + " times")
-                            + " since " + anchor + "; each change was attested by those before it.");
-        }
-        if (genesis.governance().isPresent()) {
-            lines.add("This trusts the validators of " + anchor + " and their successors. If some have left since,"
-                    + " check again with a recent --checkpoint.");
-        }
-        if (!fromGenesis) {
-            lines.add("All of this rests on the checkpoint with the id " + trusted.id() + ", of epoch "
-                    + trusted.config().epoch()
-                    + ". Take that id from a member that you trust, not from the proof's sender.");
-        }
-        trusted.expiry().ifPresent(end -> lines.add("The trust in " + anchor + " ends at " + end + "."));
-        BlockHeader attested = proof.attested();
-        if (!attested.nextConfigHash().equals(attested.configHash())) {
-            lines.add("Block " + attested.height()
-                    + " ends its epoch. A checkpoint saved from this proof still trusts the validators"
-                    + " and governors of that epoch.");
-        }
-        lines.add(
-                "The time is the block timestamp, which the validators checked was not far ahead of their own clocks.");
     }
 
     private static String time(long millis) {

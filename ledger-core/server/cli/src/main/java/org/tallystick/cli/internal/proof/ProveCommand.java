@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Writes a proof file. A proof of the {@code ReceiptOf} query serves as an erasure receipt. */
-@Command(name = "prove", description = "Write a proof of a transaction or a query into a new file.")
+@Command(name = "prove", description = "Write a proof of a transaction, a query or the history into a new file.")
 public final class ProveCommand implements Remote {
     @Option(names = "--since", paramLabel = "EPOCH", description = "The epoch of the verifier's checkpoint.")
     private long sinceEpoch;
@@ -48,7 +48,7 @@ public final class ProveCommand implements Remote {
             index = "1..*",
             arity = "1..*",
             paramLabel = "SUBJECT",
-            description = "A transaction's id, the word epochs, or a query as CONTRACT NAME FIELD=VALUE...")
+            description = "A transaction's id, the word epochs, history HEIGHT, or a query as CONTRACT NAME FIELD=VALUE...")
     private List<String> args = new ArrayList<>();
 
     @Override
@@ -111,6 +111,10 @@ public final class ProveCommand implements Remote {
             return ProofRequest.transaction(Ids.parse(args.get(0)));
         } else if (args.equals(List.of("epochs"))) {
             return ProofRequest.epochs();
+        } else if (args.size() == 2
+                && args.get(0).equals("history")
+                && args.get(1).matches("[0-9]{1,18}")) {
+            return ProofRequest.history(Long.parseLong(args.get(1)));
         }
         ContractCommands.ParsedOperation query =
                 ContractCommands.ParsedOperation.of(node, args, ContractSchema::queries, new ValueParser(node));
