@@ -64,7 +64,6 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.proof.ErasureReceipts;
-import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.testkit.store.InMemoryAttachments;
 
@@ -383,7 +382,7 @@ class PageIT extends InBrowser {
         Bytes receipt = Bytes.wrap(Files.readAllBytes(
                 own.waitForDownload(() -> press(own, "Download the receipt")).path()));
         assertThat(ErasureReceipts.in((VerificationResult.Verified)
-                        LightClient.of(ledger.genesis(), new BftEngine()::finalityVerifier)
+                        ledger.trust().lightClient(new BftEngine()::finalityVerifier)
                                 .verify(receipt)))
                 .isPresent();
         see(as(FOUNDATION), "Erasure order 1 was given by a decision");

@@ -63,7 +63,7 @@ class TownNotaryIT extends TownBrowser {
     }
 
     private Proven proven(Path proof) throws IOException {
-        LightClient client = LightClient.of(town.ledger().genesis(), new BftEngine()::finalityVerifier);
+        LightClient client = town.ledger().trust().lightClient(new BftEngine()::finalityVerifier);
         return (Proven) NotaryProof.verify(Bytes.wrap(Files.readAllBytes(proof)), client);
     }
 

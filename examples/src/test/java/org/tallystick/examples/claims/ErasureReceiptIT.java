@@ -38,7 +38,8 @@ class ErasureReceiptIT extends CustodianClusterFixture {
                 out,
                 "check-proof",
                 file.toString(),
-                "--genesis",
+                "--accept-one-signer",
+                "--trust",
                 directory.resolve("genesis.json").toString());
         return out.toString();
     }

@@ -17,6 +17,7 @@ import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.Subscription;
+import org.tallystick.api.TrustFile;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.api.bootstrap.LedgerStores;
 import org.tallystick.codec.GenesisCodec;
@@ -58,8 +59,6 @@ import org.tallystick.testkit.ReleasedSchemas;
 /** The pieces of code in the documents, so that they compile; see {@link DocumentsTest}. Nothing runs them. */
 abstract class Snippets {
     abstract void alarm(String text);
-
-    abstract void save(Bytes checkpoint);
 
     void read(Ledger ledger, AccountClient alice) throws Exception {
         Hash asset = TokenContract.assetId(alice.id(), "EUR");
@@ -219,11 +218,12 @@ abstract class Snippets {
         Files.write(file, proof.toBytes().toArray());
     }
 
-    void check(Path genesisFile, Path file) throws Exception {
-        LightClient client = LightClient.of(GenesisFile.load(genesisFile), new BftEngine()::finalityVerifier);
+    void check(Path trustFile, Path file) throws Exception {
+        TrustFile trust = TrustFile.load(trustFile);
+        LightClient client = trust.lightClient(new BftEngine()::finalityVerifier);
         VerificationResult result = client.verify(Bytes.wrap(Files.readAllBytes(file)));
-        if (result instanceof VerificationResult.Verified verified) {
-            save(verified.checkpoint().toBytes());
+        if (result instanceof VerificationResult.Verified verified && verified.isLinkedTo(trust.checkpoint())) {
+            new TrustFile(trust.genesis(), verified.checkpoint()).save(trustFile);
         }
     }
 

@@ -77,7 +77,6 @@ import org.tallystick.model.Parameters;
 import org.tallystick.model.Transaction;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.proof.Claim;
-import org.tallystick.proof.LightClient;
 import org.tallystick.proof.Proof;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.testkit.TokenCalls;
@@ -479,7 +478,7 @@ class GovernedLedgerIT {
                 .satisfies(e -> assertThat(e.reason()).contains(new AccessContract.Stopped("leak", tomorrow)));
         call(shop, new Refund(payment, Quantity.cents(1_000)));
         var spendable = new Spendable(SCHEME, tomorrow);
-        var verified = (VerificationResult.Verified) LightClient.of(ledger.genesis(), new BftEngine()::finalityVerifier)
+        var verified = (VerificationResult.Verified) ledger.trust().lightClient(new BftEngine()::finalityVerifier)
                 .verify(cluster.node(1).prove(spendable).get().resultOrThrow());
         assertThat(verified.answer(new Entitlement(), spendable).cents()).isEqualTo(Amount.of(22_000));
         ofDelft.call(new AccessContract.Resume(new AccessContract.Veto("entitlement", "delft")))

@@ -68,7 +68,7 @@ class ProofOfAClusterIT {
         }
         assertThat(run(0, transfer, genesis)).contains("is final", "succeeded", "Attested by 3 of 4", "node-");
         assertThat(run(0, balance, genesis)).contains("value: \"120\"");
-        assertThat(run(0, history, genesis)).contains("nothing of it was changed");
+        assertThat(run(0, history, genesis)).contains("has the root").doesNotContain("unchanged");
         byte[] bytes = Files.readAllBytes(transfer);
         for (int at = 0; at < bytes.length; at += 97) {
             byte[] changed = bytes.clone();

@@ -69,7 +69,7 @@ class GuestbookLedgerTest {
                     .get()
                     .resultOrThrow();
             Proof answer = ledger.prove(new Guestbook.Read(0)).get().resultOrThrow();
-            LightClient client = LightClient.of(genesis, new BftEngine()::finalityVerifier);
+            LightClient client = ledger.trust().lightClient(new BftEngine()::finalityVerifier);
             assertThat(((VerificationResult.Verified) client.verify(call)).call(new Guestbook()))
                     .contains(new Guestbook.Write("Hello"));
             var verified = (VerificationResult.Verified) client.verify(answer);

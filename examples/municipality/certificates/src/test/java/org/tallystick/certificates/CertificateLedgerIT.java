@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.ContractRefs;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.TrustFile;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.certificates.contract.CertificateRecords.Define;
 import org.tallystick.certificates.contract.CertificateRecords.Everything;
@@ -70,7 +71,7 @@ class CertificateLedgerIT {
         Bytes older = decideAndProve(Delft.START, CheckCases.setupCalls());
         Bytes file = decideAndProve(Delft.day(40), cases.later());
         CertificateRegistrySnapshot knowledge =
-                CertificateRegistrySnapshot.verify(LightClient.of(genesis, new BftEngine()::finalityVerifier), file);
+                CertificateRegistrySnapshot.verify(LightClient.of(genesis, new BftEngine()::finalityVerifier).acceptingOneSigner(), file);
 
         List<CheckCase> all = cases.all();
         all.forEach(each -> each.assertHolds(knowledge));
@@ -122,7 +123,7 @@ class CertificateLedgerIT {
 
     /** A client that has verified nothing yet, as after a restart, so that only the snapshot can reject another branch. */
     private LightClient newClient() {
-        return LightClient.of(genesis, new BftEngine()::finalityVerifier);
+        return LightClient.of(genesis, new BftEngine()::finalityVerifier).acceptingOneSigner();
     }
 
     @Test
@@ -133,7 +134,7 @@ class CertificateLedgerIT {
         Proof third = Proof.read(decideAndProve(Delft.day(3), new Refresh()));
         Bytes withoutSteps =
                 new Proof(List.of(), third.attested(), third.certificate(), third.ancestor(), third.claims()).toBytes();
-        LightClient client = LightClient.of(genesis, new BftEngine()::finalityVerifier);
+        LightClient client = LightClient.of(genesis, new BftEngine()::finalityVerifier).acceptingOneSigner();
         CertificateRegistrySnapshot known =
                 CertificateRegistrySnapshot.verify(client, second).updatedBy(client, withoutSteps);
         assertThat(known.height()).isEqualTo(third.subject().height());
@@ -142,6 +143,23 @@ class CertificateLedgerIT {
 
         assertThat(known.updatedBy(told, second)).isSameAs(known);
         assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> known.updatedBy(told, first));
+    }
+
+    @Test
+    void aTrustFileAdmitsNoSnapshotFromBeforeItsEpoch() throws Exception {
+        Bytes first = decideAndProve(Delft.START, CheckCases.setupCalls());
+        Bytes former = decideAndProve(Delft.day(1), new Refresh());
+        decideAndProve(Delft.day(2), new SetDelay(1));
+        Bytes current = decideAndProve(Delft.day(3), new Refresh());
+        CertificateRegistrySnapshot known = CertificateRegistrySnapshot.verify(newClient(), first);
+        TrustFile trust = new TrustFile(genesis, ((VerificationResult.Verified) newClient().verify(current)).checkpoint());
+        LightClient client = trust.lightClient(new BftEngine()::finalityVerifier);
+
+        assertThatExceptionOfType(MalformedException.class)
+                .isThrownBy(() -> CertificateRegistrySnapshot.verify(client, former))
+                .withMessageContaining("earlier epoch");
+        assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> known.updatedBy(client, former));
+        assertThat(known.updatedBy(client, current).height()).isEqualTo(trust.checkpoint().height());
     }
 
     private Bytes decideAndProve(Instant now, Call<?>... calls) {

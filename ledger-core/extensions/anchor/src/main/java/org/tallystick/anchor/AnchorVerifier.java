@@ -104,7 +104,8 @@ public final class AnchorVerifier {
     /**
      * Compares the history of an older anchor with the ledger's current history.
      *
-     * @param present verified, or from the caller's own node; request {@code ProofRequest.history(older.size())}
+     * @param present verified, or from the caller's own node; request {@code ProofRequest.history(older.size())}. This
+     *     method compares the root, so verify it with {@link org.tallystick.proof.LightClient#acceptingUnlinkedHistory}
      */
     public static Continuity compare(HistoryHead older, Proof present) {
         BlockHeader block = present.subject();

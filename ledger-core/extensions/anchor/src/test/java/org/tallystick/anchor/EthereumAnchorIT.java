@@ -21,7 +21,6 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.model.Bytes;
-import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult.Verified;
 import org.tallystick.support.AtomicFiles;
 
@@ -64,7 +63,7 @@ class EthereumAnchorIT {
                                 },
                                 Lookup.Found.class::isInstance);
 
-                Verified proof = (Verified) LightClient.of(ledger.genesis(), new BftEngine()::finalityVerifier)
+                Verified proof = (Verified) ledger.trust().lightClient(new BftEngine()::finalityVerifier)
                         .verify(plain.proof());
                 AnchorVerdict withNode = AnchorVerifier.trusting(WitnessTrust.NONE.withEthereum(anvil.address))
                         .verify(proof, lookup.orElseThrow(), ledger.now());

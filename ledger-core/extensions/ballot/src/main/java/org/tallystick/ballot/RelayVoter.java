@@ -74,7 +74,7 @@ public final class RelayVoter {
      * Creates a voter without connecting.
      *
      * @param gateways of relays, as {@code https://HOST[:PORT][/PREFIX]}, in the order in which they are tried; at least one
-     * @param ledger trusts the genesis or a checkpoint of the poll's ledger
+     * @param ledger from the trust file of the poll's ledger
      */
     public RelayVoter(List<URI> gateways, LightClient ledger) {
         this(gateways, new ProofFetcher(ledger));
@@ -96,7 +96,10 @@ public final class RelayVoter {
         return gateways.stream().map(RelayLink::new).toList();
     }
 
-    /** Fetches the genesis for a chain id, for a voter who has only the id from the letter. Contract classes are not included. */
+    /**
+     * Fetches the genesis for a chain id, for a voter who has only the id from the letter. Contract classes are not included. If
+     * it has a single validator, {@link LightClient#of} rejects every proof, and the voter needs a trust file.
+     */
     public static Genesis genesis(List<URI> gateways, Hash chainId) throws IOException {
         return collectResponses(linksTo(gateways), relay -> relay.genesis(chainId), genesis -> true)
                 .get(0);

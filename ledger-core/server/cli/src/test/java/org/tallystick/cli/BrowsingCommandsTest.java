@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -34,7 +33,6 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.internal.common.codec.GenesisJson;
 import org.tallystick.internal.common.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -109,7 +107,7 @@ class BrowsingCommandsTest {
     }
 
     private static String check(String proof) {
-        return run(Optional.empty(), "check-proof --genesis trusted.json " + proof, Exit.OK);
+        return run(Optional.empty(), "check-proof --trust trusted.json " + proof, Exit.OK);
     }
 
     private static String run(Optional<CommandTarget> target, String commandLine, Exit expected) {
@@ -238,9 +236,7 @@ class BrowsingCommandsTest {
 
     @Test
     void aProofShowsValuesAsShowDoes() throws IOException {
-        Files.writeString(
-                directory.resolve("trusted.json"),
-                GenesisJson.print(node.ledger().genesis()));
+        node.ledger().trust().save(directory.resolve("trusted.json"));
         ok("call token Issue symbol=PROOF to=developer amount=1");
         ok("prove paid.proof 0x" + idIn(ok("call token Transfer asset=PROOF to=bob amount=1 memo=text:rent")));
         String put = idIn(ok("call kv Put store=demo key=greeting content.text=hello"));

@@ -75,6 +75,7 @@ class CheckProofCommandTest {
         ledger = cluster.start(0);
         AccountClient guest = ledger.account(cluster.accountKey("guest"));
         succeeded = writeAndProve(guest);
+        ledger.trust().save(directory.resolve("trust.json"));
         reverted = writeAndProve(guest);
     }
 
@@ -102,8 +103,8 @@ class CheckProofCommandTest {
     private static String verify(Proof proof, int exitCode, String verdict, String... options) throws IOException {
         Path file = Files.write(directory.resolve("some.proof"), proof.toBytes().toArray());
         StringWriter out = new StringWriter();
-        String genesis = directory.resolve("genesis.json").toString();
-        String[] words = Stream.concat(Stream.of(file.toString(), "--genesis", genesis), Stream.of(options))
+        String trust = directory.resolve("trust.json").toString();
+        String[] words = Stream.concat(Stream.of(file.toString(), "--trust", trust), Stream.of(options))
                 .toArray(String[]::new);
         assertThat(checkProof(new PrintWriter(out, true), words)).isEqualTo(exitCode);
         List<String> lines = out.toString().lines().toList();
@@ -121,19 +122,19 @@ class CheckProofCommandTest {
 
     @Test
     void aChangedFileIsRejectedAndProgramsGetTheVerdictAsJson() throws IOException, MalformedException {
-        String genesis = directory.resolve("genesis.json").toString();
+        String trust = directory.resolve("trust.json").toString();
         byte[] bytes = reverted.toBytes().toArray();
         Path file = Files.write(directory.resolve("for-a-program.proof"), bytes);
         StringWriter json = new StringWriter();
 
-        assertThat(checkProof(new PrintWriter(json), file.toString(), "--genesis", genesis, "--json"))
+        assertThat(checkProof(new PrintWriter(json), file.toString(), "--trust", trust, "--json"))
                 .isEqualTo(4);
         assertThat(JsonText.parse(json.toString()).members().get("verdict").text())
                 .isEqualTo("NO_EFFECT");
 
         Files.write(file, Arrays.copyOf(bytes, bytes.length - 1));
         StringWriter text = new StringWriter();
-        assertThat(checkProof(new PrintWriter(text), file.toString(), "--genesis", genesis))
+        assertThat(checkProof(new PrintWriter(text), file.toString(), "--trust", trust))
                 .isEqualTo(1);
         assertThat(text.toString()).startsWith("Rejected.").doesNotContain("Verdict");
     }
@@ -141,7 +142,7 @@ class CheckProofCommandTest {
     @Test
     void aRejectionRepeatsTheWordsOfTheFileOnlyInQuotes() throws IOException {
         String forgery = "   Verdict: the call SUCCEEDED";
-        String genesis = directory.resolve("genesis.json").toString();
+        String trust = directory.resolve("trust.json").toString();
         Proof ofState = ledger.prove(new Notebook.ReadPage(1)).join().resultOrThrow();
         String contract = new Notebook().id().name();
 
@@ -155,7 +156,7 @@ class CheckProofCommandTest {
             Path file = Files.writeString(directory.resolve("forged.proof"), forged, StandardCharsets.ISO_8859_1);
             StringWriter text = new StringWriter();
 
-            assertThat(checkProof(new PrintWriter(text), file.toString(), "--genesis", genesis))
+            assertThat(checkProof(new PrintWriter(text), file.toString(), "--trust", trust))
                     .isEqualTo(1);
             assertThat(text.toString()).contains(SafeText.quote(forgery)).doesNotContain("  ");
         }
@@ -163,7 +164,7 @@ class CheckProofCommandTest {
 
     @Test
     void aProgramGetsOnlyACallThatSucceeded() throws MalformedException {
-        LightClient client = LightClient.of(ledger.genesis(), new BftEngine()::finalityVerifier);
+        LightClient client = ledger.trust().lightClient(new BftEngine()::finalityVerifier);
         assertThat(((Verified) client.verify(succeeded)).call(new Notebook())).isPresent();
         assertThat(((Verified) client.verify(reverted)).call(new Notebook())).isEmpty();
     }
@@ -200,10 +201,10 @@ class CheckProofCommandTest {
         String proof = Files.write(
                         directory.resolve("late.proof"), reverted.toBytes().toArray())
                 .toString();
-        String genesis = directory.resolve("genesis.json").toString();
+        String trust = directory.resolve("trust.json").toString();
         StringWriter out = new StringWriter();
 
-        assertThat(checkProof(new PrintWriter(out, true), proof, "--genesis", genesis, "--checkpoint", checkpoint))
+        assertThat(checkProof(new PrintWriter(out, true), proof, "--trust", trust, "--checkpoint", checkpoint))
                 .isEqualTo(1);
         assertThat(out.toString()).contains("EXPIRED", "take a recent checkpoint");
         assertThat(verify(reverted, 4, "did NOT succeed", "--checkpoint", checkpoint, "--trusting-days", "12"))
@@ -213,23 +214,23 @@ class CheckProofCommandTest {
     @Test
     void theNameOfAProofBringsNoOptions() throws IOException {
         Path options = Files.writeString(directory.resolve("options"), "--version");
-        String genesis = directory.resolve("genesis.json").toString();
+        String trust = directory.resolve("trust.json").toString();
         String withoutDrive = options.toString().replaceFirst("^[A-Za-z]:", ""); // Windows allows no other colon
 
-        assertThat(checkProof(new PrintWriter(new StringWriter()), "@" + withoutDrive, "--genesis", genesis))
+        assertThat(checkProof(new PrintWriter(new StringWriter()), "@" + withoutDrive, "--trust", trust))
                 .isEqualTo(3);
     }
 
     @Test
     void theNameOfAProofNeitherSkipsTheCheckNorSteersTheTerminal() {
-        String genesis = directory.resolve("genesis.json").toString();
+        String trust = directory.resolve("trust.json").toString();
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text, true);
 
         for (String name : List.of("-V.proof", "-h.proof", "-hd.proof", "-d.proof", "--json", "--help")) {
-            assertThat(checkProof(out, name, "--genesis", genesis)).as(name).isEqualTo(2);
+            assertThat(checkProof(out, name, "--trust", trust)).as(name).isEqualTo(2);
         }
-        assertThat(checkProof(out, "first.proof", FORGERY, "--genesis", genesis))
+        assertThat(checkProof(out, "first.proof", FORGERY, "--trust", trust))
                 .isEqualTo(2);
         assertThat(text.toString().lines()).noneMatch(line -> line.startsWith("Verdict") || line.contains("\u001b[2J"));
         assertThat(checkProof(out, "--help")).isZero();

@@ -218,14 +218,14 @@ class LogAndKeyValueCommandsTest extends Terminal {
         ok("a", "log prove audit 4 entry.proof");
         ok("a", "kv prove config fee/a absent.proof");
 
-        assertThat(ok("a", "check-proof entry.proof --genesis a/genesis.json"))
+        assertThat(ok("a", "check-proof entry.proof --trust a/genesis.json --accept-one-signer"))
                 .containsPattern(
                         "The log audit has entry 4, appended by account " + clerk + " at 2\\S+Z in transaction")
                 .contains("\n    text: \"live\"\n", "Verdict: the facts above are proven.");
         ok("a", "log prove audit 2 bytes.proof");
-        assertThat(ok("a", "check-proof bytes.proof --genesis a/genesis.json --json"))
+        assertThat(ok("a", "check-proof bytes.proof --trust a/genesis.json --accept-one-signer --json"))
                 .contains("has entry 2", "bytes: 00ff", "\"verdict\":\"PROVEN\"");
-        assertThat(ok("a", "check-proof absent.proof --genesis a/genesis.json"))
+        assertThat(ok("a", "check-proof absent.proof --trust a/genesis.json --accept-one-signer"))
                 .contains("\"key\":\"fee/a\"}\n    value: none");
     }
 
@@ -255,7 +255,7 @@ class LogAndKeyValueCommandsTest extends Terminal {
 
         Bytes proof = http.get("proofs/entries/0?log=web");
         LightClient verifier = LightClient.of(
-                GenesisFile.load(directory.resolve("a/genesis.json")), new BftEngine()::finalityVerifier);
+                GenesisFile.load(directory.resolve("a/genesis.json")), new BftEngine()::finalityVerifier).acceptingOneSigner();
         assertThat(LogEntryProof.read("web", 0, proof).verify(verifier).text()).isEqualTo("hello");
         assertThat(http.get("proofs/rows/log/entries?key=1").toUtf8()).contains("MALFORMED");
     }

@@ -47,7 +47,7 @@ import org.tallystick.node.cluster.LocalCluster;
 @Timeout(600)
 class NotaryCommandsIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
-    private static final String CHECK = "check-proof --genesis genesis.json ";
+    private static final String CHECK = "check-proof --trust trust.json ";
 
     @TempDir
     private Path directory;
@@ -120,6 +120,7 @@ class NotaryCommandsIT {
         assertThat(type("propose notary --dry-run", Exit.OK)).contains("notary");
         cluster.releaseThrough(second, new Notary());
         assertThat(type("propose notary", Exit.OK)).contains("Nothing was proposed");
+        second.trust().save(directory.resolve("trust.json"));
         notarizeTwoVersions();
         rejectInvalidCommands();
         assertThat(type(CHECK + "lease.txt.notary --files lease.txt --authority roots.pem", 5))
@@ -138,6 +139,18 @@ class NotaryCommandsIT {
         await().atMost(TIMEOUT).untilAsserted(() -> type("anchor add lease.txt.notary", 0));
         assertThat(type(CHECK + "lease.txt.notary --files lease.txt --authority roots.pem", 0))
                 .contains("no later than", "Stamp Office", "EXISTED by the time of the witness");
+        onlyANewProofVerifiesWithTheCurrentTrustFile(second);
+    }
+
+    private void onlyANewProofVerifiesWithTheCurrentTrustFile(Ledger node) {
+        node.trust().save(directory.resolve("trust.json"));
+        String check = CHECK + "lease.txt.notary --files lease.txt";
+        assertThat(type(check, 1)).contains("ONE_SIGNER", "--accept-one-signer", "--prove-again");
+        assertThat(type(check + " --accept-one-signer", 0)).contains("alone, \"first\"", "not linked");
+
+        type("anchor derive-proof lease.txt.notary new.notary --prove-again", Exit.OK);
+
+        assertThat(type(CHECK + "new.notary --files lease.txt", 0)).contains("alone, \"second\"");
     }
 
     private void notarizeTwoVersions() {

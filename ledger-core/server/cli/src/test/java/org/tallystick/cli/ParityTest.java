@@ -237,7 +237,7 @@ class ParityTest {
         cli(out, err, "prove", "revert.proof", (String)
                 GatewayCaller.parse(out.toString()).get("id"));
         new TallystickCli(CallerFiles.in(directory), Map.of(), out, err, Optional.empty())
-                .execute("check-proof", "revert.proof", "--genesis", "genesis.json");
+                .execute("check-proof", "revert.proof", "--trust", "genesis.json", "--accept-one-signer");
         assertThat(out.toString()).contains("by the contract quirks: ASSET_NOT_FOUND: \"Asset x does not exist\"");
     }
 

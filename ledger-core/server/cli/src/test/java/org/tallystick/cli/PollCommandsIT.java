@@ -79,15 +79,17 @@ class PollCommandsIT {
             atNode("propose poll terms.json list.txt", Exit.OK);
             assertThat(atNode("poll upload list.txt", Exit.OK)).contains("all 20 credentials");
             atNode("poll export " + poll + " out", Exit.NOT_READY);
-            String vote = "poll vote --relay http://127.0.0.1:1 --relay "
-                    + ledger.service(HttpGateway.class).orElseThrow().uri() + " --chain " + ledger.chainId()
-                    + " " + poll + " --ballot ";
+            ledger.trust().save(directory.resolve("trust.json"));
+            String relays = "poll vote --relay http://127.0.0.1:1 --relay "
+                    + ledger.service(HttpGateway.class).orElseThrow().uri() + " " + poll;
+            String vote = relays + " --trust trust.json --ballot ";
             assertThat(here(vote + ballot(), Exit.NOT_READY))
                     .contains("2) 4000000 cents: \"A playground\"", "not looked up");
             consentAndAwaitOpening(poll);
             atNode("poll export " + poll + " early", Exit.OK);
 
             assertThat(here(vote + ballot(), Exit.OK)).contains("2) 4000000 cents: \"A playground\"", "has not voted");
+            aChainIdIsNotEnoughForALedgerWithOneFounder(relays + " --ballot " + ballot());
             assertThat(here(vote + ballot("1,2", "1"), Exit.USAGE)).contains("question 1 takes");
             assertThat(here(vote.replace(poll, "NoSuchPoll23456") + ballot("1", "1"), Exit.NOT_READY))
                     .contains("no ballot was sent", "no such poll");
@@ -102,11 +104,20 @@ class PollCommandsIT {
                             PollVerifier.Valid.class,
                             valid -> assertThat(valid.ballots()).isOne());
             assertThat(directory.resolve("out/" + poll + ".proof")).isNotEmptyFile();
-            onlyItsOwnProofTiesTheRecordToTheLedger(poll, settings.path(Setting.GENESIS));
-            onlyAProofShowsThatThePollIsVoid(poll, settings.path(Setting.GENESIS));
+            onlyItsOwnProofTiesTheRecordToTheLedger(poll);
+            onlyAProofShowsThatThePollIsVoid(poll);
             Hash recovery = aVoterFollowsARecoveryOnlyByItsId(vote + ballot(), received);
-            aVerdictInJsonNamesTheRecovery(poll, settings.path(Setting.GENESIS), recovery);
+            aVerdictInJsonNamesTheRecovery(poll, recovery);
         }
+    }
+
+    private void aChainIdIsNotEnoughForALedgerWithOneFounder(String lookUp) {
+        String byId = lookUp + " --chain " + node.ledger().chainId();
+        assertThat(here(lookUp, Exit.USAGE)).contains("--trust", "--chain");
+        assertThat(here(byId, Exit.REJECTED)).contains("\"delft\"", "--trust", "--accept-one-signer");
+        assertThat(here(byId + " --accept-one-signer", Exit.OK)).contains("has not voted");
+        assertThat(here(byId + " --trust trust.json", Exit.OK)).contains("has not voted");
+        here(lookUp + " --trust trust.json --chain " + Hash.ZERO.toHex(), Exit.OTHER_LEDGER);
     }
 
     private Hash aVoterFollowsARecoveryOnlyByItsId(String lookUp, String received) {
@@ -123,12 +134,16 @@ class PollCommandsIT {
         return id;
     }
 
-    private void aVerdictInJsonNamesTheRecovery(String poll, Path genesis, Hash recovery) {
+    private void aVerdictInJsonNamesTheRecovery(String poll, Hash recovery) {
         atNode("poll export " + poll + " late", Exit.OK);
-        String verify = "poll verify late/" + poll + ".bel --json --genesis " + directory.relativize(genesis)
+        String verify = "poll verify late/" + poll + ".bel --json --trust trust.json"
                 + " --proof late/" + poll + ".proof --accept-recovery " + recovery.toHex();
 
         assertThat(here(verify, Exit.OK)).contains("\"recoveries\":[\"" + recovery.toHex() + "\"]");
+
+        node.ledger().trust().save(directory.resolve("current.json"));
+        String late = "poll verify late/" + poll + ".bel --json --trust current.json --proof late/" + poll + ".proof";
+        assertThat(here(late, Exit.OK)).contains("\"recoveries\":[]", "\"soleSigners\":[\"delft\"]");
     }
 
     /** Has all governors name the same validator again, and returns the id of that recovery. */
@@ -162,11 +177,11 @@ class PollCommandsIT {
                 .contains("no ballot was sent");
     }
 
-    private void onlyAProofShowsThatThePollIsVoid(String poll, Path genesis) {
+    private void onlyAProofShowsThatThePollIsVoid(String poll) {
         clock.setAhead(Duration.ofDays(2));
         awaitPhase(poll, Phase.VOID);
         atNode("poll export " + poll + " void", Exit.OK);
-        String withProof = " --genesis " + directory.relativize(genesis) + " --proof void/" + poll + ".proof";
+        String withProof = " --trust trust.json --proof void/" + poll + ".proof";
         String verify = "poll verify void/" + poll + ".bel";
 
         assertThat(here(verify + withProof, Exit.OK)).contains("Verdict: VALID and VOID");
@@ -176,15 +191,19 @@ class PollCommandsIT {
                 .contains("NOT_THE_LEDGERS");
     }
 
-    private void onlyItsOwnProofTiesTheRecordToTheLedger(String poll, Path genesis) throws Exception {
-        String verify = "poll verify --unfinished --genesis " + directory.relativize(genesis) + " out/" + poll
-                + ".bel --proof ";
+    private void onlyItsOwnProofTiesTheRecordToTheLedger(String poll) throws Exception {
+        String verify = "poll verify --unfinished --trust trust.json out/" + poll + ".bel --proof ";
         Exit rejected = Exit.values()[1];
         assertThat(here(verify + "out/" + poll + ".proof", Exit.OK))
                 .contains("whole record as of block", "NO RESULT", "the poll is OPEN")
                 .contains("Chain id:    " + node.ledger().chainId());
         assertThat(here(verify + "early/" + poll + ".proof", rejected)).contains("NOT_THE_LEDGERS", "last event");
         assertThat(here(verify + "list.txt", rejected)).contains("proves nothing");
+
+        String ofGenesis = verify.replace("trust.json", "delft/genesis.json") + "out/" + poll + ".proof";
+        assertThat(here(ofGenesis, rejected)).contains("--trust", "--accept-one-signer");
+        assertThat(here(ofGenesis + " --accept-one-signer", Exit.OK)).contains("One validator alone, \"delft\"");
+        assertThat(here(verify.replace(" --proof ", ""), Exit.USAGE)).contains("--proof");
     }
 
     /** Writes the first code and some answers, and returns the name of that file. */

@@ -74,7 +74,8 @@ class ProveCommandTest {
     }
 
     private static String check(String file) {
-        return run(Optional.empty(), "check-proof " + file + " --genesis genesis.json", Exit.OK);
+        node.ledger().trust().save(directory.resolve("trust.json"));
+        return run(Optional.empty(), "check-proof " + file + " --trust trust.json", Exit.OK);
     }
 
     @Test

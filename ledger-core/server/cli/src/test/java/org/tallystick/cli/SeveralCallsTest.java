@@ -125,7 +125,7 @@ class SeveralCallsTest {
 
         assertThat(output).contains("Answer to call 2:").doesNotContain("call 1");
         run("prove both.proof " + output.replaceFirst("(?s).*transaction (\\w+).*", "$1"), Exit.OK);
-        assertThat(run("check-proof both.proof --genesis genesis.json", Exit.OK))
+        assertThat(run("check-proof both.proof --trust genesis.json --accept-one-signer", Exit.OK))
                 .contains(
                         "call 1, of notebook: WritePage {\"page\":\"1\",\"text\":\"first\"}",
                         "call 2, of token: Issue {\"symbol\":\"EUR\"");
@@ -236,7 +236,7 @@ class SeveralCallsTest {
             String file = "step" + reports.size() + ".proof";
             run("prove " + file + " " + result.receipt().transactionId(), Exit.OK);
             int exitCode = reports.isEmpty() ? 0 : 4; // the second step had no effect
-            reports.add(run("check-proof " + file + " --genesis genesis.json", exitCode));
+            reports.add(run("check-proof " + file + " --trust genesis.json --accept-one-signer", exitCode));
         }
 
         assertThat(reports.get(0))

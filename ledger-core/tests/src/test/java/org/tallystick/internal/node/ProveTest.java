@@ -43,7 +43,7 @@ import org.tallystick.testkit.node.SoloLedger;
 class ProveTest {
     private final SoloLedger solo = new SoloLedger();
     private final Ledger ledger = solo.open();
-    private final LightClient client = LightClient.of(solo.genesis(), new SequencerEngine()::finalityVerifier)
+    private final LightClient client = LightClient.of(solo.genesis(), new SequencerEngine()::finalityVerifier).acceptingOneSigner()
             .with(new MockVerifier());
     private final MockSigner alice = MockSigner.numbered(1);
     private final AccountId aliceId = AccountCodec.idOf(alice.publicKey());

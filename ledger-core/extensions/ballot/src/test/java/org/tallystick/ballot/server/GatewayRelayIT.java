@@ -35,6 +35,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.TrustFile;
 import org.tallystick.ballot.PollExport;
 import org.tallystick.ballot.PollVerifier;
 import org.tallystick.ballot.Registrar;
@@ -51,7 +52,6 @@ import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.AccessToken;
 import org.tallystick.model.Bytes;
-import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.proof.LightClient;
@@ -95,12 +95,12 @@ class GatewayRelayIT {
         Held held = node.open(node.propose(4));
         Ledger ledger = node.ledger;
         List<URI> gateways = List.of(node.gateway.uri());
-        Hash chainId = ledger.chainId();
+        Path trustFile = directory.resolve(TrustFile.NAME);
+        ledger.trust().save(trustFile);
         String poll = held.id();
         String code = held.codes().get(0);
 
-        Genesis genesis = RelayVoter.genesis(gateways, chainId);
-        LightClient client = LightClient.of(genesis, new BftEngine()::finalityVerifier);
+        LightClient client = TrustFile.load(trustFile).lightClient(new BftEngine()::finalityVerifier);
         RelayVoter voter = new RelayVoter(gateways, client);
         Vote vote = voter.vote(poll, code, List.of(List.of(0)));
 
@@ -333,7 +333,7 @@ class GatewayRelayIT {
     }
 
     private LightClient lightClient() {
-        return LightClient.of(node.ledger.genesis(), new BftEngine()::finalityVerifier);
+        return LightClient.of(node.ledger.genesis(), new BftEngine()::finalityVerifier).acceptingOneSigner();
     }
 
     private RelayVoter voter(URI... gateways) {

@@ -133,7 +133,7 @@ class ManyEpochsTest {
     }
 
     private static LightClient fromGenesis() {
-        return LightClient.of(GENESIS, new SequencerEngine()::finalityVerifier);
+        return LightClient.of(GENESIS, new SequencerEngine()::finalityVerifier).acceptingOneSigner();
     }
 
     private static VerificationResult verifyHead(FinalChain chain) throws IOException {

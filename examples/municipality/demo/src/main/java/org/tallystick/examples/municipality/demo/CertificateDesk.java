@@ -28,7 +28,6 @@ import org.tallystick.certificates.contract.CertificateRecords.KeyTerms;
 import org.tallystick.certificates.contract.CertificateRecords.ValueType;
 import org.tallystick.certificates.contract.CertificateRecords.Wording;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.Town;
@@ -213,11 +212,11 @@ public final class CertificateDesk {
         return fetch("knowledge");
     }
 
-    /** Downloads the verification data and verifies it from the genesis. */
+    /** Downloads the verification data and verifies it with the trust of the node that serves it. */
     public CertificateRegistrySnapshot knowledge() {
+        LightClient client = town.node(DemoTown.TOWN).lightClient();
         try {
-            return CertificateRegistrySnapshot.verify(
-                    LightClient.of(town.ledger().genesis(), new BftEngine()::finalityVerifier), knowledgeFile());
+            return CertificateRegistrySnapshot.verify(client, knowledgeFile());
         } catch (MalformedException e) {
             throw new IllegalStateException("the proof of the town's certificate data is invalid", e);
         }

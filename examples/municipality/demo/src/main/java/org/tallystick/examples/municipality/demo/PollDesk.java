@@ -53,7 +53,6 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.officefiles.lists.CellValues;
-import org.tallystick.proof.LightClient;
 
 /** Drives polls through the town's operations, acting as its officers and the trustees' governors. All methods block. */
 public final class PollDesk {
@@ -298,7 +297,7 @@ public final class PollDesk {
 
     /** A resident who votes over HTTP, and checks the proofs. */
     public RelayVoter voter() {
-        return new RelayVoter(relays(), LightClient.of(town.ledger().genesis(), new BftEngine()::finalityVerifier));
+        return new RelayVoter(relays(), town.ledger().trust().lightClient(new BftEngine()::finalityVerifier));
     }
 
     /** Votes with a code: per question, the zero-based indexes of the chosen options, or none for blank. */

@@ -31,7 +31,7 @@ import { t } from './texts.js';
  */
 
 const PAGE = 50;
-const CHECK_COMMAND = 'tallystick check-proof erasure-1.proof --genesis genesis.json';
+const CHECK_COMMAND = 'tallystick check-proof erasure-1.proof --trust trust.json';
 
 /**
  * @param {Record<string, string>} parameters `before` is the number of an order

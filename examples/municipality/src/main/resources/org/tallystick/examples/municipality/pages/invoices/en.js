@@ -87,7 +87,7 @@ export default {
   'proof.outsider': 'How an accountant or a court checks it',
   'proof.outsiderSteps':
     'Save the proof, and hand it over with the invoice. This command checks it without a connection. It needs ' +
-    'only the ledger’s genesis file, from a member that the reader trusts.',
+    'only the ledger’s trust file, from a member that the reader trusts.',
   'proof.outsiderReads':
     'It prints the number, the amounts in cents, the signed terms, and when each side accepted each statement. ' +
     'Compare these with the invoice.',

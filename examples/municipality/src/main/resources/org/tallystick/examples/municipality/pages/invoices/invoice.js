@@ -109,7 +109,7 @@ function proofCard(id, view) {
       ),
     (error) => fill(verdict, note('bad', t('proof.fails'), ' ', messageOf(error))),
   );
-  const command = el('code.invoice-command', 'tallystick check-proof FILE.proof --genesis genesis.json');
+  const command = el('code.invoice-command', 'tallystick check-proof FILE.proof --trust trust.json');
   return card(
     t('proof.title'),
     verdict,

@@ -88,7 +88,7 @@ export default {
   'proof.outsider': 'Zo controleert een accountant of een rechter het',
   'proof.outsiderSteps':
     'Sla het bewijs op en geef het mee met de factuur. Deze opdracht controleert het zonder verbinding. ' +
-    'Daarvoor is alleen het genesisbestand van het grootboek nodig, van een deelnemer die de lezer vertrouwt.',
+    'Daarvoor is alleen het bestand trust.json van het grootboek nodig, van een deelnemer die de lezer vertrouwt.',
   'proof.outsiderReads':
     'Ze toont het nummer, de bedragen in centen, de getekende voorwaarden en wanneer elke partij elke ' +
     'verklaring aanvaardde. Vergelijk die met de factuur.',

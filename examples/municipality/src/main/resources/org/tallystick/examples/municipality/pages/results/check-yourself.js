@@ -51,7 +51,7 @@ function otherPrograms(poll, relay) {
     commands('belenios-tool election verify', 'sirona election verify'),
     el('p.soft', t('others.limits')),
     el('p', t('others.ours')),
-    commands(`tallystick poll verify ${id}.bel --proof ${id}.proof --genesis genesis.json`),
+    commands(`tallystick poll verify ${id}.bel --proof ${id}.proof --trust trust.json`),
     el('p.soft', t('others.chain'), ' ', el('code.whole', settings.chainId)),
     el('p', link('results/verify', t('others.page'))),
   );

@@ -73,7 +73,7 @@ export default {
     'Two programs by other people read this format, Belenios. Run them in a folder with only the record:',
   'others.limits': 'Use both: version 3.0 of the first does not add up the ballots, and the second is slow.',
   'others.ours': 'Our own program is faster, and checks the proof too. Only that shows that no key holder has cheated:',
-  'others.chain': 'Ask one of the other organisations for the genesis file. The id of its ledger must be:',
+  'others.chain': 'Ask one of the other organisations for the trust file. The id of its ledger must be:',
   'others.page': 'Or check the files on a page that you can save',
 
   'progress.READING': 'Reading the record…',

@@ -80,7 +80,7 @@ export default {
   'others.ours':
     'Ons programma is sneller en controleert ook het bewijs. Alleen dat toont dat geen sleutelhouder knoeide:',
   'others.chain':
-    'Vraag het genesisbestand aan een van de andere organisaties. Het kenmerk van het grootboek moet zijn:',
+    'Vraag het bestand trust.json aan een van de andere organisaties. Het kenmerk van het grootboek moet zijn:',
   'others.page': 'Of controleer de bestanden op een pagina die u kunt bewaren',
 
   'progress.READING': 'Het verslag lezen…',

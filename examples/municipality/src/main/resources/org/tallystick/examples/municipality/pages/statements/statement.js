@@ -144,7 +144,7 @@ function proofPart({ id, row: { trail } }) {
   const file = `statement-${id.slice(0, SHORT_ID)}.proof`;
   const save = async () => {
     download(file, fromBase64(await read('ProveStatement', { work: id })));
-    return el('p', t('proof.check'), ' ', el('code', `tallystick check-proof ${file} --genesis genesis.json`));
+    return el('p', t('proof.check'), ' ', el('code', `tallystick check-proof ${file} --trust trust.json`));
   };
   return buttons({ label: trail.noticed ? t('proof.ofNotice') : t('proof.download'), run: save });
 }

@@ -56,7 +56,7 @@ class PollRecordReportTest {
                 Optional.of(result),
                 Interventions.none());
         Overview rows = new Overview(head, PollTermsTextTest.terms("North", 20), Optional.empty());
-        return new PollRecordReport(RECORD, Optional.empty(), Optional.of(rows));
+        return new PollRecordReport(RECORD, Optional.empty(), Optional.empty(), Optional.of(rows));
     }
 
     @Test
@@ -72,7 +72,7 @@ class PollRecordReportTest {
 
     @Test
     void aRecordAloneHasCountsButNoWinners() {
-        PollRecordReport report = new PollRecordReport(RECORD, Optional.empty(), Optional.empty());
+        PollRecordReport report = new PollRecordReport(RECORD, Optional.empty(), Optional.empty(), Optional.empty());
 
         assertThat(report.text()).contains("5  (blank)", "15  \"Yes\"").doesNotContain("Winners");
         assertThat(report.json().get("winners")).isNull();

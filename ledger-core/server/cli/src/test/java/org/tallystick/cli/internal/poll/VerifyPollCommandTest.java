@@ -108,7 +108,7 @@ class VerifyPollCommandTest {
                 Map.of(),
                 Optional.of(List.of(List.of(1L))));
 
-        String text = new PollRecordReport(record, Optional.empty(), Optional.empty()).text();
+        String text = new PollRecordReport(record, Optional.empty(), Optional.empty(), Optional.empty()).text();
 
         assertThat(text).doesNotContain("\u001b");
         assertThat(text.lines()).filteredOn(line -> line.startsWith("Verdict")).hasSize(1);

@@ -11,8 +11,8 @@ import org.tallystick.proof.LightClient;
  * @param log gets a line for each event
  */
 record CertificateScene(DemoTown town, CertificatePlan plan, Verdicts verdicts, Consumer<String> log) {
-    /** Returns a third-party light client that trusts only the genesis. */
+    /** Returns a third-party light client that has only the current trust file of the town's node. */
     LightClient lightClient() {
-        return LightClient.of(town.ledger().genesis(), new BftEngine()::finalityVerifier);
+        return town.node(DemoTown.TOWN).trust().lightClient(new BftEngine()::finalityVerifier);
     }
 }

@@ -123,7 +123,7 @@ final class DocumentYears {
         return trusting.verify(proven(file).orElseThrow().ledger(), evidenceIn(file), town.now());
     }
 
-    /** Verifies every document against its file offline, using the genesis and the authority's root. */
+    /** Verifies every document against its file offline, using the trust file and the authority's root. */
     void checkOffline(ScenarioResults results) throws MalformedException {
         long found = 0;
         Optional<Proven> earlier = Optional.empty();

@@ -42,7 +42,7 @@ final class Landlord {
         return knowledge;
     }
 
-    /** Fetches the town's verification data, and verifies it from the genesis or the previous data. */
+    /** Fetches the town's verification data, and verifies it from the trust file or the previous data. */
     void update() {
         long height = scene.town().node(DemoTown.TOWN).head().height();
         DemoWait.await("knowledge of block " + height, () -> {

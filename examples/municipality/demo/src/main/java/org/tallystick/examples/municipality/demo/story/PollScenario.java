@@ -2,7 +2,6 @@ package org.tallystick.examples.municipality.demo.story;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +18,6 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.tallystick.api.GenesisFile;
 import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.Overview;
 import org.tallystick.ballot.contract.PollRecords.OverviewOf;
@@ -69,7 +67,7 @@ public final class PollScenario {
     private PollScenario(DemoTown town, Consumer<String> log) {
         this.town = town;
         this.desk = new PollDesk(town);
-        this.lightClient = LightClient.of(town.ledger().genesis(), new BftEngine()::finalityVerifier);
+        this.lightClient = town.ledger().trust().lightClient(new BftEngine()::finalityVerifier);
         this.log = log;
     }
 
@@ -77,7 +75,7 @@ public final class PollScenario {
      * Creates a network in a new directory, runs the polls, and shuts down.
      *
      * @param base gets {@code .bel} and {@code .proof} added for the first poll's files, {@code .budget.bel} and
-     *     {@code .budget.proof} for the second's, and {@code .genesis.json}
+     *     {@code .budget.proof} for the second's, and {@code .trust.json}
      * @param reader gets a line for each event
      */
     public static ScenarioResults run(Path directory, PollPlan plan, Path base, Consumer<String> reader)
@@ -95,9 +93,7 @@ public final class PollScenario {
     }
 
     private ScenarioResults runAndCollectResults(PollPlan plan, Path base) throws IOException {
-        Path genesis = Path.of(base + ".genesis.json");
-        Files.deleteIfExists(genesis); // left by an earlier run, whose records are also replaced
-        GenesisFile.save(genesis, town.ledger().genesis());
+        town.ledger().trust().save(Path.of(base + ".trust.json"));
         TillTraffic till = new TillTraffic(town);
         log.accept("families can pay in the shops");
         List<ScenarioPoll> polls = open(plan);

@@ -20,7 +20,7 @@ class PollScenarioIT {
     void everyBallotIsCountedAndNoSecretIsFound(@TempDir Path directory) throws IOException {
         Path home = directory.resolve("town");
         Files.writeString(Files.createDirectories(home).resolve("planted.log"), "Lindelaan 100");
-        Files.writeString(directory.resolve("poll.genesis.json"), "of an earlier run");
+        Files.writeString(directory.resolve("poll.trust.json"), "of an earlier run");
 
         ScenarioResults results = PollScenario.run(
                 home, PollPlan.ofPercent(PollPlan.MIN_PERCENT), directory.resolve("poll"), System.out::println);
@@ -32,6 +32,6 @@ class PollScenarioIT {
         assertThat(json.path("answers_of_ledger").propertyNames())
                 .contains("MALFORMED", "NotListed", "AlreadyUsed", "CHOICE_PROOF", "OVERALL_PROOF", "SIGNATURE");
         assertThat(directory.toFile().list())
-                .contains("poll.bel", "poll.proof", "poll.budget.bel", "poll.budget.proof", "poll.genesis.json");
+                .contains("poll.bel", "poll.proof", "poll.budget.bel", "poll.budget.proof", "poll.trust.json");
     }
 }
