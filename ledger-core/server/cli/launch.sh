@@ -66,7 +66,7 @@ if [ "$subcommand" = run ]; then
     export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-2}"
     trap '' HUP USR1 USR2 # also while Java starts
     export _JAVA_SR_SIGNUM=26 # Java 17 crashes on a SIGUSR2 from outside, so it gets SIGVTALRM for its own use
-elif [ "$subcommand" = poll ]; then
+elif [ "$subcommand" = poll ] || [ "$subcommand" = check-export ]; then
     # A verification computes for seconds or minutes, which repays the optimising compiler. Less inlining saves a fifth of the CPU time.
     tuning="-XX:InlineSmallCode=400 -XX:FreqInlineSize=100 $collector"
 else

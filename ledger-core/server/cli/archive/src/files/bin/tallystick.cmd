@@ -45,7 +45,7 @@ set "collector=-XX:+UseSerialGC"
 set | findstr /i /r /c:"^[A-Z_]*JAVA_[A-Z_]*OPT[A-Z]*=.*-XX:+Use[A-Z0-9]*GC" >nul && set "collector="
 
 set "tuning=-XX:TieredStopAtLevel=1"
-if "%subcommand%"=="poll" set "tuning=-XX:InlineSmallCode=400 -XX:FreqInlineSize=100"
+for %%c in (poll check-export) do if "%subcommand%"=="%%c" set "tuning=-XX:InlineSmallCode=400 -XX:FreqInlineSize=100"
 if not "%subcommand%"=="run" goto start
 
 set "tuning=-XX:MaxInlineLevel=3 -XX:FreqInlineSize=70 -XX:InlineSmallCode=500 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0"

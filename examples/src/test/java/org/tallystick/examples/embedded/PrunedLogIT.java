@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -18,9 +19,11 @@ import org.tallystick.api.AppendOnlyLog;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Retention;
 import org.tallystick.api.Subscription;
+import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.store.LogEntry;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.node.cluster.LocalCluster;
+import org.tallystick.proof.LogExport;
 
 /** Batched entries can be read, watched and proven without the blocks that appended them. */
 @Timeout(300)
@@ -57,6 +60,7 @@ class PrunedLogIT {
             for (Ledger node : List.of(validator, observer)) {
                 assertThat(node.chain().block(lastHeight).join()).isEmpty();
                 assertReadableAndProven(node);
+                assertExported(node, directory.resolve(node.nodeId() + ".export"));
             }
             assertWatchedUpToANewBatch(observer, log);
             cluster.stopAll();
@@ -138,6 +142,15 @@ class PrunedLogIT {
             assertThat(entry.text()).isEqualTo(text(index));
             assertThat(log.prove(index).join().verify(node.lightClient())).isEqualTo(entry);
         }
+    }
+
+    private static void assertExported(Ledger node, Path file) {
+        node.log("audit").export(file);
+        List<String> texts = new ArrayList<>();
+        LogExport.verify("audit", file, node.trust().lightClient(new BftEngine()::finalityVerifier))
+                .forEach(entry -> texts.add(entry.text()));
+        assertThat(texts)
+                .isEqualTo(IntStream.range(0, ENTRIES).mapToObj(PrunedLogIT::text).toList());
     }
 
     private static void assertWatchedUpToANewBatch(Ledger node, AppendOnlyLog writer) {

@@ -14,6 +14,7 @@ enum FuzzTarget {
     TRANSACTIONS(TransactionCases::all),
     BLOCKS(BlockCases::all),
     PROOFS(ProofCases::all),
+    EXPORTS(ExportCases::all),
     SNAPSHOTS(SnapshotCases::all),
     BACKUPS(BackupCases::all),
     PACKAGES(PackageCases::all),

@@ -31,6 +31,7 @@ import org.tallystick.cli.internal.node.StoreCommands;
 import org.tallystick.cli.internal.node.TenantCommands;
 import org.tallystick.cli.internal.poll.PollCommands;
 import org.tallystick.cli.internal.proof.AnchorCommands;
+import org.tallystick.cli.internal.proof.CheckExportCommand;
 import org.tallystick.cli.internal.proof.CheckProofCommand;
 import org.tallystick.cli.internal.proof.CheckpointCommand;
 import org.tallystick.cli.internal.proof.ProveCommand;
@@ -81,6 +82,7 @@ final class CommandCatalog {
                     "Prove to third parties",
                     ProveCommand.class,
                     CheckProofCommand.class,
+                    CheckExportCommand.class,
                     CheckpointCommand.class,
                     AnchorCommands.class),
             new Task(

@@ -38,6 +38,7 @@ import org.tallystick.cli.internal.ledger.WatchCommand;
 import org.tallystick.cli.internal.node.StatusCommand;
 import org.tallystick.cli.internal.poll.VerifyPollCommand;
 import org.tallystick.cli.internal.proof.AnchorCommands;
+import org.tallystick.cli.internal.proof.CheckExportCommand;
 import org.tallystick.cli.internal.proof.CheckProofCommand;
 import org.tallystick.cli.internal.proof.NotaryCommands;
 import org.tallystick.model.Hash;
@@ -279,12 +280,13 @@ public final class TallystickCli {
         }
         CallerFiles withCode = program.files().with(command.packageJars(program));
         List<String> forNode = command.argsForNode(List.of(args), program.files());
-        return program.forward(program.hostSettings(), command.startupTimeout(), withCode, forNode);
+        return program.forward(command, withCode, forNode);
     }
 
     /** Whether exit code 0 confirms that files with untrusted names were verified or recorded. */
     private static boolean acceptsUntrustedFileNames(Object command) {
         return command instanceof CheckProofCommand
+                || command instanceof CheckExportCommand
                 || command instanceof VerifyPollCommand
                 || command instanceof AnchorCommands.CheckHistory
                 || command instanceof CodeCommands.CheckJar

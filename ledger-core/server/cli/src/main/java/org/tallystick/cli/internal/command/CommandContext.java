@@ -2,6 +2,7 @@ package org.tallystick.cli.internal.command;
 
 import static org.tallystick.codec.JsonText.object;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -228,6 +229,20 @@ public final class CommandContext {
     public int forward(NodeSettings target, Duration startupTimeout, CallerFiles sent, List<String> args)
             throws InterruptedException {
         return ControlSocket.send(target, startupTimeout, sent, args, out, err);
+    }
+
+    /** Like {@link #forward(NodeSettings, Duration, CallerFiles, List)}, for a command that may show its progress meanwhile. */
+    public int forward(Remote command, CallerFiles sent, List<String> args) throws IOException, InterruptedException {
+        NodeSettings target = hostSettings();
+        StringWriter response = new StringWriter();
+        StringWriter problem = new StringWriter();
+        Closeable progress = command.whileRunning(this);
+        try (progress) {
+            return ControlSocket.send(target, command.startupTimeout(), sent, args, response, problem);
+        } finally {
+            out.write(response.toString());
+            err.write(problem.toString());
+        }
     }
 
     /** The files on the command line. */

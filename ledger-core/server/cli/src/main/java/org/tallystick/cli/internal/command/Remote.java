@@ -1,5 +1,6 @@
 package org.tallystick.cli.internal.command;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +22,11 @@ public interface Remote {
     /** Returns the arguments to forward. Runs in the CLI process. */
     default List<String> argsForNode(List<String> typed, CallerFiles files) throws IOException {
         return typed;
+    }
+
+    /** Returns what the CLI process does while the node runs the command. It is closed before the reply is printed. */
+    default Closeable whileRunning(CommandContext program) throws IOException {
+        return () -> {};
     }
 
     /** Packages the command's jars in the CLI process. The result is available from {@link CommandContext#packagedCode}. */

@@ -32,15 +32,24 @@ public final class ProgressBar implements AutoCloseable {
      * @param position in the input, which is larger if lines were skipped
      */
     public void show(long lines, long bytes, long position) {
+        show(lines, "lines", bytes, position, totalBytes);
+    }
+
+    /** Redraws the line for a job that is measured in entries instead of bytes. */
+    public void showEntries(long entries, long total) {
+        show(entries, "entries", entries, entries, total);
+    }
+
+    private void show(long count, String unit, long progress, long position, long total) {
         double seconds = Math.max(1, nanoTime.getAsLong() - startNanos) / NANOS_PER_SECOND;
-        String text = String.format(Locale.ROOT, "%,d lines  %,.0f/s", lines, lines / seconds);
-        if (totalBytes > 0) {
-            long done = Math.min(position, totalBytes); // the file may have grown
-            int filled = (int) (CELLS * done / totalBytes);
+        String text = String.format(Locale.ROOT, "%,d %s  %,.0f/s", count, unit, count / seconds);
+        if (total > 0) {
+            long done = Math.min(position, total); // the file may have grown
+            int filled = (int) (CELLS * done / total);
             String bar = "#".repeat(filled) + "-".repeat(CELLS - filled);
-            text = String.format(Locale.ROOT, "[%s] %3d%%  %s", bar, 100 * done / totalBytes, text);
-            if (bytes > 0) {
-                Duration left = Duration.ofSeconds(Math.round(seconds * (totalBytes - done) / bytes));
+            text = String.format(Locale.ROOT, "[%s] %3d%%  %s", bar, 100 * done / total, text);
+            if (progress > 0) {
+                Duration left = Duration.ofSeconds(Math.round(seconds * (total - done) / progress));
                 text += String.format(Locale.ROOT, "  %d:%02d left", left.toMinutes(), left.toSecondsPart());
             }
         }

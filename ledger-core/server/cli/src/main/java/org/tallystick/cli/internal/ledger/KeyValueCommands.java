@@ -33,6 +33,7 @@ import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.KeyValueContract.KeyChanged;
 import org.tallystick.contract.store.StoreRecords;
 import org.tallystick.contract.store.WriteAccess;
+import org.tallystick.internal.common.contract.EntryText;
 import org.tallystick.internal.common.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -101,7 +102,7 @@ public final class KeyValueCommands implements NamedStoreCommand.Family {
     private static Map<String, Object> jsonOf(KeyValue entry) {
         return object(
                 "key", entry.key(),
-                "content", NamedStoreCommand.toJson(entry.content()),
+                "content", EntryText.json(entry.content()),
                 "version", Long.toString(entry.version()),
                 "owner", entry.owner().toString(),
                 "sender", entry.sender().toString(),
@@ -377,7 +378,7 @@ public final class KeyValueCommands implements NamedStoreCommand.Family {
                     .with("version", Long.toString(change.version()))
                     .with("account", change.account().toString())
                     .with("height", Long.toString(height))
-                    .with("content", value.map(NamedStoreCommand::toJson).orElse(null));
+                    .with("content", value.map(EntryText::json).orElse(null));
         }
     }
 }

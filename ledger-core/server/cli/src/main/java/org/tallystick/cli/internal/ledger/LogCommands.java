@@ -1,17 +1,16 @@
 package org.tallystick.cli.internal.ledger;
 
-import static org.tallystick.codec.JsonText.object;
-
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.tallystick.api.AppendOnlyLog;
 import org.tallystick.cli.internal.command.AccountNames;
+import org.tallystick.cli.internal.command.CommandContext;
 import org.tallystick.cli.internal.command.RunningNode;
 import org.tallystick.cli.internal.console.CallerFiles;
 import org.tallystick.cli.internal.console.Exit;
@@ -21,6 +20,7 @@ import org.tallystick.contract.store.LogContract;
 import org.tallystick.contract.store.LogEntry;
 import org.tallystick.contract.store.StoreRecords;
 import org.tallystick.contract.store.WriteAccess;
+import org.tallystick.internal.common.contract.EntryText;
 import org.tallystick.internal.common.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
 /** The commands for append-only logs. */
 @Command(
         name = "log",
-        description = "Append to a log, read it, or prove an entry.",
+        description = "Append to a log, read it, prove an entry, or export it.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             LogCommands.AppendEntry.class,
@@ -45,6 +45,7 @@ import picocli.CommandLine.Parameters;
             LogCommands.WatchEntries.class,
             LogCommands.PollEntries.class,
             LogCommands.ProveEntry.class,
+            LogCommands.ExportEntries.class,
             NamedStoreCommand.ShowAccess.class,
             NamedStoreCommand.AllowWriter.class,
             NamedStoreCommand.RevokeWriter.class,
@@ -77,16 +78,6 @@ public final class LogCommands implements NamedStoreCommand.Family {
     @Override
     public Optional<WriteAccess> access(RunningNode node, String name) {
         return node.ledger().log(name).access().join();
-    }
-
-    private static Map<String, Object> jsonOf(LogEntry entry) {
-        return object(
-                "log", entry.log(),
-                "index", Long.toString(entry.index()),
-                "content", NamedStoreCommand.toJson(entry.content()),
-                "sender", entry.sender().toString(),
-                "time", ValueJson.scalar(entry.time()),
-                "transaction", entry.transaction().toString());
     }
 
     private static String lineOf(LogEntry entry, AccountNames accounts) {
@@ -165,7 +156,7 @@ public final class LogCommands implements NamedStoreCommand.Family {
         @Override
         Reply execute(RunningNode node) {
             LogEntry entry = requireEntry(node);
-            return new Reply(Exit.OK, asText(entry.content()), jsonOf(entry));
+            return new Reply(Exit.OK, asText(entry.content()), EntryText.json(entry));
         }
     }
 
@@ -181,10 +172,35 @@ public final class LogCommands implements NamedStoreCommand.Family {
         }
     }
 
+    @Command(name = "export", description = "Write entries with their proof into a new file, for check-export.")
+    static final class ExportEntries extends NamedStoreCommand.Read {
+        @Parameters(index = "1", paramLabel = "FILE", description = "The export.")
+        private Path file;
+
+        @Mixin
+        private EntryRangeOptions range;
+
+        @Override
+        public Closeable whileRunning(CommandContext program) throws IOException {
+            return ExportProgress.show(program, file);
+        }
+
+        @Override
+        Reply execute(RunningNode node) {
+            requireExists(node);
+            long count = range.export(
+                    node.ledger().log(name), file, (written, total) -> ExportProgress.report(file, written, total));
+            return Reply.ok(file + " contains " + count + (count == 1 ? " entry" : " entries")
+                            + ". Verify it with tallystick check-export.")
+                    .with("file", file)
+                    .with("entries", Long.toString(count));
+        }
+    }
+
     @Command(name = "read", description = "List entries: index, time, sender and content.")
     static final class ReadEntries extends NamedStoreCommand.Read {
-        @Option(names = "--from", paramLabel = "INDEX", description = "The first entry. Default: 0.")
-        private long from;
+        @Mixin
+        private EntryRangeOptions range;
 
         @Option(names = "--limit", paramLabel = "N", description = "At most 500. Default: ${DEFAULT-VALUE}.")
         private int limit = 100;
@@ -192,16 +208,16 @@ public final class LogCommands implements NamedStoreCommand.Family {
         @Override
         Reply execute(RunningNode node) {
             requireExists(node);
-            LogContract.Page page = node.ledger().log(name).read(from, limit).join();
+            LogContract.Page page = range.read(node.ledger().log(name), limit);
             AccountNames accounts = node.accounts();
             String lines = page.entries().stream()
                     .map(entry -> lineOf(entry, accounts))
                     .collect(Collectors.joining("\n"));
             return Reply.ok(lines
-                            + page.next().map(next -> "\nMore: --from " + next).orElse(""))
+                            + page.next().map(next -> "\nMore: --from " + next + range.endOption()).orElse(""))
                     .with(
                             "entries",
-                            page.entries().stream().map(LogCommands::jsonOf).toList())
+                            page.entries().stream().map(EntryText::json).toList())
                     .with("next", page.next().map(String::valueOf).orElse(null));
         }
     }
@@ -247,7 +263,7 @@ public final class LogCommands implements NamedStoreCommand.Family {
             WatchCommand.awaitFirst(log.subscribe(from, first::complete), first);
             AccountNames accounts = node.accounts();
             List<Reply> items = log.read(from, StoreRecords.MAX_PAGE_SIZE).join().entries().stream()
-                    .map(entry -> new Reply(Exit.OK, lineOf(entry, accounts), jsonOf(entry)))
+                    .map(entry -> new Reply(Exit.OK, lineOf(entry, accounts), EntryText.json(entry)))
                     .toList();
             return WatchCommand.pollReply(items, Long.toString(from + items.size()));
         }

@@ -1,11 +1,8 @@
 package org.tallystick.cli.internal.ledger;
 
-import static org.tallystick.codec.JsonText.object;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -115,10 +112,6 @@ abstract class NamedStoreCommand implements Remote {
         return content.text()
                 .map(SafeText::line)
                 .orElseGet(() -> "bytes " + content.asBytes().toHex());
-    }
-
-    static Map<String, Object> toJson(Content content) {
-        return object(content.text().isPresent() ? "text" : "bytes", asText(content));
     }
 
     /** A command that reads the state once. */
