@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -15,9 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.Tallystick;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.AppendOnlyLog;
-import org.tallystick.api.GenesisFile;
 import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.LedgerClient;
+import org.tallystick.api.TrustFile;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
@@ -29,6 +31,8 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.LogEntryProof;
+import org.tallystick.proof.LogExport;
+import org.tallystick.proof.LogHead;
 import org.tallystick.testkit.ContractTestHarness;
 
 /** Runs the code of the guide to the log and the key-value store, on a ledger in a directory. */
@@ -47,7 +51,7 @@ class StoresGuideTest {
             System.out.println(entry.sender() + " wrote " + entry.text() + " at " + entry.time());
         }
 
-        Path genesisFile;
+        Path trustFile;
         Bytes proof;
         try (var ledger = Tallystick.open(directory)) {
             keysAreSetAndListed(ledger);
@@ -65,10 +69,10 @@ class StoresGuideTest {
 
             Bytes file = ledger.log("audit").prove(0).join().toBytes();
             proof = file;
-            genesisFile = ledger.genesisFile();
+            trustFile = ledger.trustFile();
         }
 
-        assertThat(verify(proof, genesisFile).text()).contains("login");
+        assertThat(verify(proof, trustFile).text()).contains("login");
     }
 
     private static void keysAreSetAndListed(Tallystick ledger) {
@@ -104,10 +108,44 @@ class StoresGuideTest {
         return log.append("from the partner").join();
     }
 
-    private static LogEntry verify(Bytes file, Path genesisFile) throws Exception {
-        LightClient verifier = LightClient.of(GenesisFile.load(genesisFile), new BftEngine()::finalityVerifier);
+    private static LogEntry verify(Bytes file, Path trustFile) throws Exception {
+        LightClient verifier = TrustFile.load(trustFile).lightClient(new BftEngine()::finalityVerifier);
         LogEntry entry = LogEntryProof.read("audit", 0, file).verify(verifier);
         return entry;
+    }
+
+    @Test
+    void anAuditorVerifiesAnExportAndALaterOne() {
+        Path headFile = directory.resolve("audit.head");
+        Path laterFile = directory.resolve("later.export");
+        Path trustFile;
+        try (var ledger = Tallystick.open(directory.resolve("ledger"))) {
+            Instant since = ledger.now();
+            manyEntriesAreAppended(ledger.log("audit"), List.of("a", "b", "c"));
+            IntStream.range(0, 1_010)
+                    .mapToObj(i -> ledger.log("audit").append("entry"))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+            Instant until = since.plusSeconds(3_600);
+            AppendOnlyLog log = ledger.log("audit");
+            log.export(directory.resolve("all.export"));
+            log.export(since, until, directory.resolve("january.export"));
+            log.export(1_000, 1_010, directory.resolve("part.export"));
+            log.append("later").join();
+            log.export(laterFile);
+            trustFile = ledger.trustFile();
+        }
+        Path file = directory.resolve("part.export");
+
+        LightClient verifier = TrustFile.load(trustFile).lightClient(new BftEngine()::finalityVerifier);
+        LogExport export = LogExport.verify("audit", file, verifier);
+        export.forEach(entry -> System.out.println(entry.index() + " " + entry.time() + " " + entry.sender()));
+        export.head().save(headFile);
+        LogExport later = LogExport.verify("audit", laterFile, verifier);
+        later.requireExtends(LogHead.load(headFile));
+
+        assertThat(export.from()).isEqualTo(1_000);
+        assertThat(later.to()).isEqualTo(1_014);
     }
 
     @Test
