@@ -38,6 +38,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.KeyValueProof;
 import org.tallystick.proof.LightClient;
+import org.tallystick.proof.LogExport;
 import org.tallystick.proof.Proof;
 import org.tallystick.proof.VerificationResult.Verified;
 
@@ -166,6 +167,10 @@ class VerifiedReadsTest extends RemoteFixture {
         }
         assertThat(client.query(all).join()).isEqualTo(shorter);
         assertThat(client.log("orders").read(450, 500).join().entries()).hasSize(50);
+        assertThat(client.log("orders").export(directory.resolve("orders"))).isEqualTo(500);
+        assertThat(LogExport.verify("orders", directory.resolve("orders"), client.lightClient())
+                        .to())
+                .isEqualTo(500);
         refuseLongPagesAsVersion010();
         assertThat(client.query(all).join()).isEqualTo(shorter);
     }
