@@ -83,8 +83,8 @@ import org.tallystick.support.internal.Throwables;
  *
  * <p>Keys stay in this process. The outcomes of writes and the answers of queries, and so reads of logs and stores, are verified:
  * they hold even if a gateway lies. Streams, histories, as-of reads and statuses have no proofs, and assume an honest gateway.
- * Reads never go back in time, and never come from a node
- * that knows it is cut off or behind. A request fails with {@link GatewayException} if no gateway serves it.
+ * Reads never go back in time, and never come from a node that knows it is cut off or behind. A request fails with
+ * {@link GatewayException} if no gateway serves it.
  *
  * <p>At most 256 submissions and 32 reads are in flight, on as many connections. Up to 20,000 more of each wait.
  * Transactions that are ready at the same time share a request. If the first IP address of a gateway is down, the

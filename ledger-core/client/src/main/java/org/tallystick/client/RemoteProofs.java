@@ -614,6 +614,8 @@ final class RemoteProofs {
                 && trusted.height() > 0
                 && !attested.configHash().equals(attested.nextConfigHash())) {
             return verifyEpochEnd(proof, client);
+        } else if (proof.steps().isEmpty()) { // no gap to close, so the proof need not be encoded again
+            return client.requiringContinuity().verify(proof);
         }
         try {
             return new ProofFetcher(client).fetch(from -> proof.toBytes(), this::epochProof);
