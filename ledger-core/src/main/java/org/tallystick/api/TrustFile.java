@@ -29,13 +29,15 @@ import org.tallystick.support.AtomicFiles;
  * <p>The file is a {@linkplain GenesisFile genesis file} with the checkpoint as one more member.
  *
  * @param checkpoint {@link Checkpoint#of the genesis's own} if no later block is known
+ * @param peers the bootstrap peers of the {@linkplain GenesisFile.Content genesis file}, for a joining node; may be empty
  */
-public record TrustFile(Genesis genesis, Checkpoint checkpoint) {
+public record TrustFile(Genesis genesis, Checkpoint checkpoint, List<String> peers) {
     /** The name of the file in a node's directory. */
     public static final String NAME = "trust.json";
 
     /** Checks that the checkpoint belongs to the genesis. */
     public TrustFile {
+        peers = new GenesisFile.Content(genesis, peers).peers();
         Checkpoint first = Checkpoint.of(genesis);
         if (!checkpoint.chainId().equals(first.chainId())) {
             throw new IllegalArgumentException(
@@ -44,6 +46,11 @@ public record TrustFile(Genesis genesis, Checkpoint checkpoint) {
         if (first.trust().isPresent() && checkpoint.trust().isEmpty()) {
             throw new IllegalArgumentException("the checkpoint has no trusting period, which a ledger with staking needs");
         }
+    }
+
+    /** A trust file without bootstrap peers. */
+    public TrustFile(Genesis genesis, Checkpoint checkpoint) {
+        this(genesis, checkpoint, List.of());
     }
 
     /**
@@ -66,11 +73,12 @@ public record TrustFile(Genesis genesis, Checkpoint checkpoint) {
 
     private static TrustFile parse(JsonNode root) throws MalformedException {
         Genesis genesis = GenesisJson.genesis(root);
+        List<String> peers = GenesisJson.peers(root);
         JsonNode member = root.members().get(GenesisJson.CHECKPOINT);
         if (member == null) {
-            return new TrustFile(genesis, Checkpoint.of(genesis));
+            return new TrustFile(genesis, Checkpoint.of(genesis), peers);
         }
-        return member.create(() -> new TrustFile(genesis, Checkpoint.read(Bytes.fromHex(member.text()))));
+        return member.create(() -> new TrustFile(genesis, Checkpoint.read(Bytes.fromHex(member.text())), peers));
     }
 
     /** Returns whether there is a checkpoint besides the genesis. */
@@ -90,7 +98,7 @@ public record TrustFile(Genesis genesis, Checkpoint checkpoint) {
     /** Returns the text of the file. */
     public String toJson() {
         return GenesisJson.print(
-                genesis, List.of(), hasCheckpoint() ? Optional.of(checkpoint.toBytes()) : Optional.empty());
+                genesis, peers, hasCheckpoint() ? Optional.of(checkpoint.toBytes()) : Optional.empty());
     }
 
     /**

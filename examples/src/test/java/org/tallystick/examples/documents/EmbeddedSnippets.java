@@ -50,7 +50,7 @@ final class EmbeddedSnippets {
                 .listen("0.0.0.0:30303")
                 .peers("first.example:30303")
                 .acceptDecidedCode()
-                .join(Path.of("genesis.json"));
+                .join(Path.of("trust.json"));
         return node;
     }
 

@@ -12,9 +12,9 @@ final class FourNodes {
 
     public static void main(String[] args) {
         try (var first = node("ledger", 30301).open();
-                var second = node("second", 30302).join(first.genesisFile());
-                var third = node("third", 30303).join(first.genesisFile());
-                var fourth = node("fourth", 30304).join(first.genesisFile())) {
+                var second = node("second", 30302).join(first.trustFile());
+                var third = node("third", 30303).join(first.trustFile());
+                var fourth = node("fourth", 30304).join(first.trustFile())) {
             first.addValidators(second.card(), third.card(), fourth.card()).join();
             fourth.ready().join();
             fourth.account().call(new Guestbook.Write("Hello from the fourth")).join();

@@ -17,6 +17,7 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.internal.JoiningNode;
 import org.tallystick.node.internal.ReadinessAnnouncer;
 import org.tallystick.node.internal.ReleaseErrors;
+import org.tallystick.node.internal.TrustFileService;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.Backoff;
@@ -98,6 +99,7 @@ final class GovernanceWorker implements AutoCloseable {
         try {
             if (advanceOrRetry(goal)) {
                 unreleased.refresh(ledger);
+                TrustFileService.of(ledger).ifPresent(TrustFileService::updateEpoch);
                 finish(result, () -> result.complete(null));
             }
         } catch (IllegalStateException e) {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.tallystick.api.GenesisFile;
+import org.tallystick.api.TrustFile;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.JsonText;
 import org.tallystick.contract.Contract;
@@ -20,6 +21,7 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingsFile;
 import org.tallystick.node.internal.DefaultLedger;
+import org.tallystick.node.internal.JoinCheckpoint;
 import org.tallystick.node.internal.MemberCard;
 import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.spi.storage.StorageException;
@@ -103,12 +105,15 @@ final class NodeDirectory implements AutoCloseable {
         }
     }
 
-    /** Stores the genesis of an existing ledger and the addresses, so that a later start needs neither. */
-    void join(Genesis genesis) throws IOException {
+    /** Stores the genesis and checkpoint of an existing ledger and the addresses, so that a later start needs none. */
+    void join(TrustFile trust) throws IOException {
+        Genesis genesis = trust.genesis();
+        JoinCheckpoint checkpoint = new JoinCheckpoint(path());
         if (Files.exists(genesisFile())) {
             if (!settings.genesis().equals(genesis)) {
                 throw new LedgerException(path() + " has another ledger; join in an empty directory");
             }
+            checkpoint.saveIfJoining(trust);
             return;
         }
         if (hasRun()) {
@@ -120,7 +125,8 @@ final class NodeDirectory implements AutoCloseable {
                     + " in its name; if they are yours, run tallystick join --accept-other-keys");
         }
         storeAddresses();
-        GenesisFile.save(genesisFile(), genesis);
+        checkpoint.saveIfJoining(trust);
+        GenesisFile.save(genesisFile(), new GenesisFile.Content(genesis, trust.peers()));
     }
 
     /**

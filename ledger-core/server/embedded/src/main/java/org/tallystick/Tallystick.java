@@ -42,6 +42,7 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.node.internal.AccountAdmission;
 import org.tallystick.node.internal.MemberCard;
+import org.tallystick.node.internal.TrustFileService;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.support.Experimental;
@@ -69,14 +70,21 @@ public final class Tallystick implements Ledger {
     private final AccountClient account;
     private final NodeDirectory directory;
     private final GovernanceWorker worker;
+    private final TrustFileService trust;
     private final boolean hasNetwork;
 
     Tallystick(
-            Ledger node, AccountClient account, NodeDirectory directory, GovernanceWorker worker, boolean hasNetwork) {
+            Ledger node,
+            AccountClient account,
+            NodeDirectory directory,
+            GovernanceWorker worker,
+            TrustFileService trust,
+            boolean hasNetwork) {
         this.node = node;
         this.account = account;
         this.directory = directory;
         this.worker = worker;
+        this.trust = trust;
         this.hasNetwork = hasNetwork;
     }
 
@@ -122,7 +130,17 @@ public final class Tallystick implements Ledger {
         return service(HttpGateway.class).map(HttpGateway::uri);
     }
 
-    /** Returns the genesis file, which another node needs to {@linkplain TallystickBuilder#join join}. It has no secrets. */
+    /**
+     * Brings this node's {@linkplain org.tallystick.api.TrustFile trust file} up to date, and returns its path. Give a copy to
+     * verifiers, remote clients and nodes that {@linkplain TallystickBuilder#join join}. It has no secrets. Blocks on disk I/O.
+     *
+     * @throws LedgerException if it cannot be written, or this node is joining and has none yet; wait for {@link #ready()}
+     */
+    public Path trustFile() {
+        return trust.update();
+    }
+
+    /** Returns the genesis file. It does not show the current validators, so give others the {@link #trustFile()}. */
     public Path genesisFile() {
         return directory.genesisFile();
     }

@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
+import org.tallystick.api.TrustFile;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.contract.Contract;
 import org.tallystick.internal.common.runtime.DedicatedThread;
@@ -31,6 +31,7 @@ import org.tallystick.node.Setting;
 import org.tallystick.node.SettingsFile;
 import org.tallystick.node.internal.DevelopmentReleases;
 import org.tallystick.node.internal.LossRemedy;
+import org.tallystick.node.internal.TrustFileService;
 import org.tallystick.node.internal.setup.ChangedContracts;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.spi.storage.StorageException;
@@ -206,26 +207,28 @@ public final class TallystickBuilder {
      * The node connects and catches up once a governor has passed that card to {@link Tallystick#addValidators}. The genesis, the
      * {@link #listen} address and the {@link #peers} are stored in the directory, so later starts may use this method or {@link #open()}.
      *
-     * @param genesisFile a copy of another node's {@link Tallystick#genesisFile()}. It decides whom this node trusts, and which
-     *     code it runs, so transfer it over a secure channel. If it lists peers, they are the default for {@link #peers}
+     * <p>A new node follows only a chain that passes through the file's checkpoint, and does not vote before. A node that has
+     * caught up ignores the checkpoint.
+     *
+     * @param trustFile a copy of another node's {@link Tallystick#trustFile()}, or the genesis file of a new network. It decides
+     *     whom this node trusts, and which code it runs, so transfer it over a secure channel. If it lists peers, they are the
+     *     default for {@link #peers}
      * @throws LedgerException if the directory has another ledger, or as for {@link #open()}
      */
-    public Tallystick join(Path genesisFile) {
-        return open(Optional.of(GenesisFile.read(genesisFile)));
+    public Tallystick join(Path trustFile) {
+        return open(Optional.of(TrustFile.load(trustFile)));
     }
 
-    private Tallystick open(Optional<GenesisFile.Content> joined) {
+    private Tallystick open(Optional<TrustFile> joined) {
         return DedicatedThread.call("open", () -> {
             try {
-                SettingsFile given =
-                        readSettings(joined.map(GenesisFile.Content::peers).orElse(List.of()));
+                SettingsFile given = readSettings(joined.map(TrustFile::peers).orElse(List.of()));
                 boolean hasNetwork =
                         given.own().containsKey(Setting.LISTEN) || given.own().containsKey(Setting.PEERS);
                 if (joined.isPresent() && !hasNetwork) {
                     throw new LedgerException("a node that joins must reach the others; call peers(\"HOST:PORT\")");
                 }
-                return open(
-                        NodeDirectory.lock(nodeSettings(given)), joined.map(GenesisFile.Content::genesis), hasNetwork);
+                return open(NodeDirectory.lock(nodeSettings(given)), joined, hasNetwork);
             } catch (IOException e) {
                 throw new StorageException(StorageException.Kind.IO, "cannot use " + directory + ": " + e, e);
             }
@@ -261,7 +264,7 @@ public final class TallystickBuilder {
         return passphrase.map(settings::withPassphrase).orElse(settings);
     }
 
-    private Tallystick open(NodeDirectory home, Optional<Genesis> joined, boolean hasNetwork) throws IOException {
+    private Tallystick open(NodeDirectory home, Optional<TrustFile> joined, boolean hasNetwork) throws IOException {
         List<Contract<?>> own = List.copyOf(contracts);
         UnreleasedContracts unreleased = new UnreleasedContracts(own);
         Optional<Ledger> opened = Optional.empty();
@@ -281,9 +284,13 @@ public final class TallystickBuilder {
             if (isReady) {
                 unreleased.refresh(ledger);
             }
+            TrustFileService trust = TrustFileService.of(ledger).orElseThrow();
+            if (Files.notExists(trust.file())) {
+                trust.updateEpoch();
+            }
             GovernanceWorker worker = new GovernanceWorker(ledger, home.settings(), unreleased);
             worker.start();
-            return new Tallystick(ledger, account, home, worker, hasNetwork);
+            return new Tallystick(ledger, account, home, worker, trust, hasNetwork);
         } catch (IOException | RuntimeException | Error e) {
             try (home) {
                 opened.ifPresent(Ledger::close);

@@ -29,6 +29,7 @@ import org.tallystick.cli.internal.node.RunCommand;
 import org.tallystick.cli.internal.node.StatusCommand;
 import org.tallystick.cli.internal.node.StoreCommands;
 import org.tallystick.cli.internal.node.TenantCommands;
+import org.tallystick.cli.internal.node.TrustCommand;
 import org.tallystick.cli.internal.poll.PollCommands;
 import org.tallystick.cli.internal.proof.AnchorCommands;
 import org.tallystick.cli.internal.proof.CheckProofCommand;
@@ -81,6 +82,7 @@ final class CommandCatalog {
                     "Prove to third parties",
                     ProveCommand.class,
                     CheckProofCommand.class,
+                    TrustCommand.class,
                     CheckpointCommand.class,
                     AnchorCommands.class),
             new Task(

@@ -41,6 +41,7 @@ import org.tallystick.cli.internal.proof.AnchorCommands;
 import org.tallystick.cli.internal.proof.CheckProofCommand;
 import org.tallystick.cli.internal.proof.NotaryCommands;
 import org.tallystick.model.Hash;
+import org.tallystick.node.internal.TrustFileService;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -267,9 +268,12 @@ public final class TallystickCli {
 
     private Reply runOnLedger(Remote command, CommandTarget process) throws Exception {
         RunningNode node = process.node(program.tenant(), command.startupTimeout());
-        return program.isSettingsRequested()
-                ? LedgerSettings.reply(node, command.sourcesOfSettings(node))
-                : command.run(node);
+        if (program.isSettingsRequested()) {
+            return LedgerSettings.reply(node, command.sourcesOfSettings(node));
+        }
+        Reply reply = command.run(node);
+        TrustFileService.of(node.ledger()).ifPresent(TrustFileService::updateEpoch);
+        return reply;
     }
 
     private int send(Remote command, String[] args) throws IOException, InterruptedException {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.StringWriter;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,9 +19,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.TrustFile;
 import org.tallystick.cli.internal.command.JarOptions;
 import org.tallystick.cli.internal.command.RunningNode;
 import org.tallystick.cli.internal.console.CallerFiles;
+import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.cli.internal.node.StandaloneLedger;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
@@ -28,6 +31,7 @@ import org.tallystick.model.Validator;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.internal.JoiningConsent;
 import org.tallystick.node.internal.MemberCard;
+import org.tallystick.proof.Checkpoint;
 
 /** Two commands of the newcomer and one of each governor, in other circumstances than the guide's. The nodes run in this JVM. */
 class AddValidatorIT extends Terminal {
@@ -71,6 +75,43 @@ class AddValidatorIT extends Terminal {
                 .execute(command.split(" "));
         assertThat(code).as("%s: %s", command, output).isZero();
         return output.toString();
+    }
+
+    private String check(String name, TrustFile trust, Exit expected) {
+        trust.save(directory.resolve("checked.json"));
+        StringWriter output = new StringWriter();
+        int code = new TallystickCli(CallerFiles.in(directory), Map.of(), output, output, Optional.of(opened.get(name)))
+                .execute("trust", "--check", "checked.json");
+        assertThat(Exit.values()[code]).as("%s", output).isEqualTo(expected);
+        return output.toString();
+    }
+
+    @Test
+    void aNewcomerJoinsWithATrustFileThatAMemberConfirms() throws Exception {
+        found("", "a");
+        on("a", "kv put demo greeting hello");
+        Path file = directory.resolve("a/trust.json");
+        assertThat(on("a", "status")).contains("Trust file: " + file);
+        String shown = on("a", "trust");
+        TrustFile early = TrustFile.load(file);
+        Checkpoint given = early.checkpoint();
+        String id = given.id().toHex();
+
+        assertThat(shown).contains(id);
+        assertThat(ok("b", "init b --address " + freeAddress() + " --join a/trust.json " + chainId))
+                .contains(id, "Peers:      127.0.0.1:");
+        assertThat(TrustFile.load(directory.resolve("b/genesis.json")).hasCheckpoint()).isFalse();
+        assertThat(check("a", early, Exit.OK)).contains("agrees", id);
+        Ledger newcomer = run("b");
+        assertThat(newcomer.trust().checkpoint()).isEqualTo(given);
+        assertThat(check("b", early, Exit.NOT_READY)).contains("does not have block");
+
+        on("a", "propose add b/card.json");
+        awaitValidators(newcomer, 1, "a", "b");
+        on("a", "kv put demo greeting again");
+        assertThat(TrustFile.load(file).checkpoint().config()).isEqualTo(newcomer.config());
+        Checkpoint forged = new Checkpoint(given.chainId(), given.height(), given.block(), newcomer.config());
+        assertThat(check("b", new TrustFile(early.genesis(), forged), Exit.OTHER_LEDGER)).contains("contradicts");
     }
 
     private void awaitValidators(Ledger ledger, long epoch, String... names) {

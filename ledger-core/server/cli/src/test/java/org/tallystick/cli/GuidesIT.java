@@ -20,6 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.tallystick.api.TrustFile;
 import org.tallystick.cli.internal.console.CallerFiles;
 import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.codec.JsonText;
@@ -27,7 +28,7 @@ import org.tallystick.codec.MalformedException;
 
 /**
  * Runs the code blocks of the integrator's guides as they are written, on one network whose nodes are processes. Each organisation has
- * its own working directory, and only cards and the genesis file are copied between them. A line without a prompt is Assen's.
+ * its own working directory, and only cards, the genesis and the trust file are copied between them. A line without a prompt is Assen's.
  */
 @Timeout(900)
 class GuidesIT extends Terminal {
@@ -180,6 +181,9 @@ class GuidesIT extends Terminal {
             return;
         } else if (running.contains(organisation)) {
             awaitLatestBlock(organisation);
+        }
+        if (command.args().contains(TrustFile.NAME)) {
+            send(directory.resolve("assen/ledger").resolve(TrustFile.NAME), TrustFile.NAME);
         }
         StringWriter output = new StringWriter();
         int code = new TallystickCli(CallerFiles.in(home), environment, output, output, Optional.empty()).execute(args);

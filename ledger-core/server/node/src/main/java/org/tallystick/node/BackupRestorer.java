@@ -5,6 +5,7 @@ import java.util.Set;
 import org.tallystick.api.bootstrap.LedgerStores;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
+import org.tallystick.node.internal.JoinCheckpoint;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.storage.Storage;
@@ -17,8 +18,10 @@ record BackupRestorer(NodeSettings settings) {
                 .find(genesis.engine())
                 .orElseThrow(() -> settings.wrong(
                         Setting.ENGINE_JARS, "the ledger runs the engine " + genesis.engine() + "; name its jar"));
-        Checkpoint trusted = settings.checkpoint().orElseGet(() -> Checkpoint.of(genesis));
+        Checkpoint trusted = new NodeTrust(settings).configured().orElseGet(() -> Checkpoint.of(genesis));
         Set<Hash> recoveries = Set.copyOf(settings.each(Setting.RECOVERIES, Hash::fromHex));
-        return LedgerStores.restore(backup, target, genesis, engine, trusted, recoveries);
+        long height = LedgerStores.restore(backup, target, genesis, engine, trusted, recoveries);
+        new JoinCheckpoint(settings.path(Setting.DIRECTORY)).delete(); // no peer may have the blocks up to it
+        return height;
     }
 }

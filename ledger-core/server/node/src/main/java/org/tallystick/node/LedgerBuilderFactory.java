@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.codec.GenesisCodec;
@@ -49,7 +50,8 @@ record LedgerBuilderFactory(NodeSettings settings) {
     /** Returns the builder of an existing ledger's node on the given resources, which a host's tenants may share. */
     LedgerBuilder create(
             List<Contract<?>> contracts, Transport transport, NodeDisk disk, Function<Path, KeyVault> vaults) {
-        Genesis genesis = settings.genesis();
+        GenesisFile.Content content = settings.genesisContent();
+        Genesis genesis = content.genesis();
         new NodeWatermarks(settings).installMoved(genesis);
         LedgerBuilder node = new LedgerBuilder()
                 .transport(transport)
@@ -59,6 +61,7 @@ record LedgerBuilderFactory(NodeSettings settings) {
         settings.withConfiguredContracts(contracts).forEach(node::contract);
         configureKeys(node);
         configureTrust(node);
+        new NodeTrust(settings).addTo(node, content);
         node.autoRejoin(settings.flag(Setting.AUTO_REJOIN));
         node.signatures(settings.signatureProvider());
         settings.feeLimit(); // fail now on an invalid value, not at the first call
@@ -84,7 +87,7 @@ record LedgerBuilderFactory(NodeSettings settings) {
         settings.governor().ifPresent(account -> node.governor(account).gatekeeper(settings::client));
     }
 
-    /** Sets the code, recoveries and checkpoint that the node accepts. */
+    /** Sets the code, recoveries and trusting period that the node accepts. */
     private void configureTrust(LedgerBuilder node) {
         settings.each(Setting.ACCEPTED_CODE, text -> node.acceptCode(Hash.fromHex(text)));
         if (settings.flag(Setting.ACCEPT_DECIDED_CODE)) {
@@ -94,7 +97,6 @@ record LedgerBuilderFactory(NodeSettings settings) {
             node.logContractStackTraces().acceptSingleCopies();
         }
         settings.each(Setting.RECOVERIES, text -> node.acceptRecovery(Hash.fromHex(text)));
-        settings.checkpoint().ifPresent(node::checkpoint);
         settings.each(Setting.TRUSTING_DAYS, days -> node.trustingPeriod(Duration.ofDays(Integer.parseInt(days))));
     }
 

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.tallystick.api.TrustFile;
+import org.tallystick.node.internal.JoinCheckpoint;
 import org.tallystick.node.internal.JoiningConsent;
 import org.tallystick.node.internal.MemberCard;
 import org.tallystick.node.internal.tenant.TenantFiles;
@@ -20,7 +22,15 @@ final class NodeGitIgnore {
     private static final List<String> OF_EVERY_NODE =
             List.of(Setting.GENESIS.preset(), MemberCard.FILE, JoiningConsent.FILE, "lock", "lock.socket", "control");
     private static final List<String> OF_ONE_LEDGER = List.of(
-            TenantFiles.STORE, TenantFiles.STORE_MARKER, TenantFiles.VAULT, "attachments", "restoring", "restore.lock");
+            TenantFiles.STORE,
+            TenantFiles.STORE_MARKER,
+            TenantFiles.VAULT,
+            TrustFile.NAME,
+            TrustFile.NAME + ".draft",
+            JoinCheckpoint.FILE,
+            "attachments",
+            "restoring",
+            "restore.lock");
     private static final List<String> OF_HOST = List.of("register", "tenants", "drafts");
     private static final String SQL_TABLES = "lists";
 

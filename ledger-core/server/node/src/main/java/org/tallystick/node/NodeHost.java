@@ -21,12 +21,14 @@ import javax.sql.DataSource;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics;
+import org.tallystick.api.TrustFile;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.contract.Contract;
 import org.tallystick.gateway.bootstrap.HttpPort;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
+import org.tallystick.node.internal.JoinCheckpoint;
 import org.tallystick.node.internal.tenant.HostExecutors;
 import org.tallystick.node.internal.tenant.HostLink;
 import org.tallystick.node.internal.tenant.HostRef;
@@ -276,6 +278,14 @@ public final class NodeHost implements AutoCloseable {
      */
     public Hash add(String name, Genesis genesis, Map<String, String> own) {
         return admission.add(name, genesis, own, draft -> {});
+    }
+
+    /**
+     * Like {@link #add(String, Genesis, Map)}, with a member's trust file. The tenant follows only a chain that passes through its
+     * checkpoint, and does not vote before.
+     */
+    public Hash add(String name, TrustFile trust, Map<String, String> own) {
+        return admission.add(name, trust.genesis(), own, draft -> new JoinCheckpoint(draft).saveIfJoining(trust));
     }
 
     /**

@@ -21,7 +21,6 @@ import org.tallystick.api.LedgerClient;
 import org.tallystick.api.Retention;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.codec.AccountCodec;
-import org.tallystick.codec.MalformedException;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.consensus.registry.EngineRegistry;
 import org.tallystick.contract.Contract;
@@ -30,19 +29,16 @@ import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.AddressBook;
 import org.tallystick.gateway.bootstrap.HttpGateway;
-import org.tallystick.internal.common.files.InputFiles;
 import org.tallystick.internal.common.schema.ValueJson;
 import org.tallystick.internal.node.lifecycle.HostEnvironment;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
-import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.projection.SqlProjection;
-import org.tallystick.proof.Checkpoint;
 import org.tallystick.schema.FieldType;
 import org.tallystick.signers.DeviceSigner;
 import org.tallystick.spi.storage.Storage;
@@ -341,6 +337,10 @@ public final class NodeSettings implements AutoCloseable {
 
     /** Reads the genesis file, which must exist. */
     public Genesis genesis() {
+        return genesisContent().genesis();
+    }
+
+    GenesisFile.Content genesisContent() {
         if (!Files.exists(path(Setting.GENESIS))) {
             throw wrong(
                     Setting.GENESIS,
@@ -348,7 +348,7 @@ public final class NodeSettings implements AutoCloseable {
                             + "tenants=true. Else join a ledger, or set " + prefix
                             + "development=true for one of your own");
         }
-        return GenesisFile.load(path(Setting.GENESIS));
+        return GenesisFile.read(path(Setting.GENESIS));
     }
 
     /** The node's keys, which must exist. */
@@ -545,18 +545,6 @@ public final class NodeSettings implements AutoCloseable {
      */
     public long restore(Path backup, Storage target, Genesis genesis) {
         return new BackupRestorer(this).restore(backup, target, genesis);
-    }
-
-    /** Reads the file of {@link Setting#CHECKPOINT}, if it is set. */
-    Optional<Checkpoint> checkpoint() {
-        if (text(Setting.CHECKPOINT).isEmpty()) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(Checkpoint.read(Bytes.wrap(InputFiles.read(path(Setting.CHECKPOINT)))));
-        } catch (IOException | MalformedException e) {
-            throw wrong(Setting.CHECKPOINT, "expected a file of tallystick checkpoint: " + e.getMessage());
-        }
     }
 
     /** Omits the values, because a database URL can contain a password. */

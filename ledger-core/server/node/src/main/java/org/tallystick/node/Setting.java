@@ -61,7 +61,12 @@ public record Setting(String key, String preset, String meaning, Set<Trait> trai
             Trait.CLI_ONLY);
     /** A path. */
     public static final Setting GENESIS =
-            builtIn("genesis", "genesis.json", "The genesis file", Trait.HOST_LEVEL, Trait.NOT_INHERITED);
+            builtIn(
+                    "genesis",
+                    "genesis.json",
+                    "The genesis file, or a member's trust file to join with",
+                    Trait.HOST_LEVEL,
+                    Trait.NOT_INHERITED);
     /** A path. */
     public static final Setting KEYS =
             builtIn("keys", "node.p12", "The file with the node's keys", Trait.HOST_LEVEL, Trait.HOST_FILE);
@@ -118,7 +123,7 @@ public record Setting(String key, String preset, String meaning, Set<Trait> trai
     public static final Setting CHECKPOINT = builtIn(
             "checkpoint",
             "",
-            "A checkpoint file that the node trusts instead of the genesis validators; none if empty",
+            "A trust file or checkpoint file that the node trusts instead of the genesis validators; none if empty",
             Trait.NOT_INHERITED);
     /** An integer from 1 to 36,500. */
     public static final Setting TRUSTING_DAYS = builtIn(

@@ -190,6 +190,7 @@ class RecordedLedgersTest {
         unzip(kept.toPath(), directory);
         Genesis genesis = GenesisFile.load(directory.resolve("genesis.json"));
         assertThat(LightClient.of(genesis, new BftEngine()::finalityVerifier)
+                        .acceptingOneSigner()
                         .verify(Bytes.wrap(Files.readAllBytes(directory.resolve("proof")))))
                 .isInstanceOf(VerificationResult.Verified.class);
         LedgerStores.restore(

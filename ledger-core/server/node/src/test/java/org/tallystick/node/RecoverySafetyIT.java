@@ -264,7 +264,8 @@ class RecoverySafetyIT {
     }
 
     private void assertReadableAndProvable(Ledger node, List<Receipt> receipts) {
-        LightClient client = LightClient.of(cluster.genesis(), new BftEngine()::finalityVerifier);
+        LightClient client = LightClient.of(cluster.genesis(), new BftEngine()::finalityVerifier)
+                .acceptingOneSigner();
         for (Receipt receipt : receipts) {
             assertThat(node.chain().status(receipt.transactionId()).join())
                     .isEqualTo(new TransactionStatus.Final(receipt));

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.api.TrustFile;
 import org.tallystick.cli.internal.command.DevnetLocator;
 import org.tallystick.cli.internal.command.EnginePluginOption;
 import org.tallystick.cli.internal.console.Exit;
@@ -23,7 +24,6 @@ import org.tallystick.consensus.pow.PowEngine;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.node.internal.EngineJarFiles;
-import org.tallystick.node.internal.setup.TestNetworkWriter;
 
 /** What a devnet prints when it is ready, and the check that the printed commands work. */
 final class DevnetInstructions {
@@ -95,7 +95,7 @@ final class DevnetInstructions {
         if (hasProofs()) {
             steps.add(new Step(kv + "prove demo greeting " + PROOF_FILE, "contains the proof"));
             steps.add(new Step(
-                    CLI + " check-proof " + PROOF_FILE + " --genesis " + TestNetworkWriter.GENESIS_FILE
+                    CLI + " check-proof " + PROOF_FILE + " --trust " + nodes().get(0) + "/" + TrustFile.NAME
                             + engineJarOptions(),
                     "\"text\":\"hello\""));
         }

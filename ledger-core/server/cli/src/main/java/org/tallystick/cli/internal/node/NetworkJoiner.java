@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.api.GenesisFile;
+import org.tallystick.api.TrustFile;
 import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.cli.internal.console.Reply;
 import org.tallystick.codec.GenesisCodec;
@@ -16,18 +17,20 @@ import org.tallystick.model.Genesis;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingsFile;
+import org.tallystick.node.internal.JoinCheckpoint;
 import org.tallystick.node.internal.JoiningConsent;
 import org.tallystick.node.internal.MemberCard;
 import org.tallystick.node.internal.tenant.TenantFiles;
+import org.tallystick.proof.Checkpoint;
 import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine.Option;
 
-/** Checks a genesis and stores it in a node's directory, for {@code join}, {@code init --join} and {@code found}. */
+/** Checks a trust file or genesis and stores it in a node's directory, for {@code join}, {@code init --join} and {@code found}. */
 final class NetworkJoiner {
     @Option(
             names = "--peers",
             paramLabel = "HOST:PORT,...",
-            description = "Bootstrap peers. Default: those in the genesis file.")
+            description = "Bootstrap peers. Default: those in the file.")
     private String peers = "";
 
     @Option(names = "--accept-code", description = "Run all released code until this node is a validator.")
@@ -43,10 +46,10 @@ final class NetworkJoiner {
         return !peers.isEmpty() || acceptsCode || acceptsOtherKeys;
     }
 
-    /** Reads a genesis file, and throws unless it has the chain id and suits the node. Writes nothing. */
-    GenesisFile.Content verify(NodeSettings settings, Path file, String id) {
+    /** Reads a trust file or genesis file, and throws unless it has the chain id and suits the node. Writes nothing. */
+    TrustFile verify(NodeSettings settings, Path file, String id) {
         new NodeSettings("--", Map.of(Setting.PEERS, peers)).transport();
-        GenesisFile.Content content = GenesisFile.read(file);
+        TrustFile content = TrustFile.load(file);
         if (!GenesisCodec.chainId(content.genesis()).toHex().equalsIgnoreCase(id)) {
             throw Exit.OTHER_LEDGER.because(
                     file + " is the genesis of another ledger than " + id + "; ask for both again");
@@ -66,13 +69,13 @@ final class NetworkJoiner {
         return Files.exists(settings.file(TenantFiles.STORE)) || Files.exists(settings.file(TenantFiles.STORE_MARKER));
     }
 
-    /** Stores the genesis and the peers, and returns what the operator must review. */
-    Reply join(NodeSettings settings, GenesisFile.Content content) throws IOException {
+    /** Stores the genesis, the checkpoint and the peers, and returns what the operator must review. */
+    Reply join(NodeSettings settings, TrustFile content) throws IOException {
         return join(settings, content, /* hasNewKeys= */ false);
     }
 
     /** Likewise. A node with new keys cannot be an initial member, so it gets no warning that the genesis lacks its card. */
-    Reply join(NodeSettings settings, GenesisFile.Content content, boolean hasNewKeys) throws IOException {
+    Reply join(NodeSettings settings, TrustFile content, boolean hasNewKeys) throws IOException {
         Genesis genesis = content.genesis();
         MemberCard own = MemberCard.read(settings.file(MemberCard.FILE));
         Optional<AccountId> shared = own.accountSharedBy(genesis);
@@ -85,7 +88,8 @@ final class NetworkJoiner {
                 .filter(governance -> governance.governors().contains(own.governor()))
                 .isPresent();
         settings.ignoreInGit();
-        GenesisFile.save(settings.path(Setting.GENESIS), content);
+        boolean usesCheckpoint = new JoinCheckpoint(settings.path(Setting.DIRECTORY)).saveIfJoining(content);
+        GenesisFile.save(settings.path(Setting.GENESIS), new GenesisFile.Content(genesis, content.peers()));
         List<String> stored = storePeers(settings, content.peers(), own);
         if (acceptsCode) {
             JoiningConsent.give(settings.file(JoiningConsent.FILE));
@@ -96,6 +100,7 @@ final class NetworkJoiner {
                         isValidator && (isGovernor || genesis.governance().isEmpty()),
                         hasNewKeys));
         return Reply.ok(NetworkSetupCommands.summary(genesis, settings.engines())
+                        + checkpointLine(content.checkpoint(), usesCheckpoint)
                         + peersLine(stored, genesis, isValidator)
                         + advice)
                 .with("validator", isValidator && shared.isEmpty())
@@ -121,6 +126,13 @@ final class NetworkJoiner {
         return Stream.of(addresses.split("[,\\s]+"))
                 .filter(address -> !address.isEmpty())
                 .toList();
+    }
+
+    private static String checkpointLine(Checkpoint checkpoint, boolean isUsed) {
+        if (checkpoint.height() == 0) {
+            return "";
+        }
+        return "Checkpoint: " + (isUsed ? TrustCommand.describe(checkpoint) : "not used, since this node has run") + "\n";
     }
 
     private static String peersLine(List<String> peers, Genesis genesis, boolean isValidator) {

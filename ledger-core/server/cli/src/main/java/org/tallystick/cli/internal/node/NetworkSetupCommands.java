@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.api.GenesisFile;
+import org.tallystick.api.TrustFile;
 import org.tallystick.cli.internal.command.CommandContext;
 import org.tallystick.cli.internal.command.EnginePluginOption;
 import org.tallystick.cli.internal.command.JarOptions;
@@ -56,6 +57,7 @@ import org.tallystick.node.SettingsFile;
 import org.tallystick.node.internal.DefaultLedger;
 import org.tallystick.node.internal.MemberCard;
 import org.tallystick.node.internal.setup.SettingsTemplate;
+import org.tallystick.proof.Checkpoint;
 import org.tallystick.signers.DeviceSigner;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.support.AtomicFiles;
@@ -108,9 +110,9 @@ public final class NetworkSetupCommands {
         @Option(
                 names = "--join",
                 arity = "2",
-                paramLabel = "GENESIS ID",
+                paramLabel = "FILE ID",
                 hideParamSyntax = true,
-                description = "Also join an existing network.")
+                description = "Also join an existing network, with a member's trust file and the chain id.")
         private List<String> network = new ArrayList<>();
 
         @CommandLine.Mixin
@@ -120,11 +122,11 @@ public final class NetworkSetupCommands {
         public Reply run(CommandContext program) throws IOException {
             NodeSettings settings = program.wholeNodeAsOwner();
             if (network.size() > 2 || (network.isEmpty() && joiner.hasOptions())) {
-                throw Exit.USAGE.because("--peers and the --accept options go with one --join GENESIS ID");
+                throw Exit.USAGE.because("--peers and the --accept options go with one --join FILE ID");
             } else if (network.isEmpty()) {
                 return createNode(settings);
             }
-            GenesisFile.Content content = joiner.verify(settings, program.file(network.get(0)), network.get(1));
+            TrustFile content = joiner.verify(settings, program.file(network.get(0)), network.get(1));
             boolean hasNewKeys = !Files.exists(settings.path(Setting.KEYS));
             Reply created = createNode(settings);
             Reply joined = joiner.join(settings, content, hasNewKeys);
@@ -311,7 +313,9 @@ public final class NetworkSetupCommands {
                 }
                 Files.delete(settings.path(Setting.GENESIS));
             }
-            return new NetworkJoiner().join(settings, content).with("joined", true);
+            return new NetworkJoiner()
+                    .join(settings, new TrustFile(genesis, Checkpoint.of(genesis), content.peers()))
+                    .with("joined", true);
         }
 
         private static Reply notJoined(NodeSettings settings, Genesis genesis, String reason) {
@@ -379,10 +383,10 @@ public final class NetworkSetupCommands {
         return names.collect(Collectors.joining(", "));
     }
 
-    /** Checks a genesis, and stores it in the node's directory. */
-    @Command(name = "join", description = "Verify a genesis and join its network.")
+    /** Checks a trust file or genesis, and stores it in the node's directory. */
+    @Command(name = "join", description = "Verify a trust file or genesis, and join its network.")
     public static final class Join implements Local {
-        @Parameters(index = "0", paramLabel = "GENESIS", description = "The genesis file.")
+        @Parameters(index = "0", paramLabel = "FILE", description = "A member's trust file, or a new network's genesis.")
         private Path file;
 
         @Parameters(index = "1", paramLabel = "ID", description = "The chain id, as confirmed by the other members.")

@@ -1,5 +1,7 @@
 package org.tallystick.cli.internal.node;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,6 +25,7 @@ import org.tallystick.internal.node.health.findings.ApprovalThresholds;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.SafeText;
+import org.tallystick.node.internal.TrustFileService;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
@@ -116,6 +119,9 @@ public final class StatusCommand implements Remote {
         lines.add("Protocol:   " + describeProtocol(ledger));
         lines.add("Contracts:  " + line(versions));
         lines.addAll(report.lines());
+        Optional<Path> trustFile =
+                TrustFileService.of(ledger).map(TrustFileService::file).filter(Files::exists);
+        trustFile.ifPresent(file -> lines.add("Trust file: " + file));
         lines.add("Version:    " + BuildInfo.current().describe());
         boolean databaseAdvanced = projectedHeight(now) > projectedBefore;
         return Reply.of(verdict(health, databaseAdvanced), String.join("\n", lines))
@@ -128,6 +134,7 @@ public final class StatusCommand implements Remote {
                 .with("height", Long.toString(now.head().height()))
                 .with("block", now.head().hash())
                 .with("epoch", Long.toString(now.epoch()))
+                .with("trustFile", trustFile.map(Path::toString).orElse(null))
                 .with("protocol", ledger.parameters().protocol())
                 .with("peers", now.peers())
                 .with("validators", validators)

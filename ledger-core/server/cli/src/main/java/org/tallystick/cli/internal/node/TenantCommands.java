@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.tallystick.api.GenesisFile;
+import org.tallystick.api.TrustFile;
 import org.tallystick.cli.internal.command.OnHost;
 import org.tallystick.cli.internal.command.RunningHost;
 import org.tallystick.cli.internal.console.Exit;
@@ -79,9 +79,9 @@ public final class TenantCommands {
         }
     }
 
-    @Command(name = "add", description = "Add an existing ledger from its genesis.")
+    @Command(name = "add", description = "Add an existing ledger from its trust file or genesis.")
     static final class AddTenant extends NewTenant {
-        @Parameters(index = "1", paramLabel = "GENESIS", description = "The genesis file.")
+        @Parameters(index = "1", paramLabel = "FILE", description = "A member's trust file, or a new network's genesis.")
         private Path file;
 
         @Parameters(index = "2", paramLabel = "ID", description = "The chain id, as confirmed by the other members.")
@@ -92,12 +92,13 @@ public final class TenantCommands {
 
         @Override
         public Reply run(RunningHost running) {
-            Genesis genesis = GenesisFile.load(file);
+            TrustFile trust = TrustFile.load(file);
+            Genesis genesis = trust.genesis();
             if (!GenesisCodec.chainId(genesis).equals(id)) {
                 throw Exit.OTHER_LEDGER.because(
                         file + " is the genesis of another ledger than " + id + "; ask for both again");
             } else if (backup == null) {
-                running.host().add(name, genesis, settings);
+                running.host().add(name, trust, settings);
             } else {
                 running.host().add(name, genesis, settings, backup);
             }

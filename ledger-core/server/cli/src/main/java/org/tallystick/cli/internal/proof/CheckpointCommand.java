@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 /** Writes a checkpoint file for the last block. */
 @Command(
         name = "checkpoint",
-        description = "Write the last block into a new file, for verifiers and new nodes to trust.")
+        description = "Write a checkpoint of the last block into a new file, such as for a bridge.")
 public final class CheckpointCommand implements Remote {
     @Parameters(paramLabel = "FILE", description = "The checkpoint.")
     private Path file;
