@@ -19,6 +19,7 @@ import org.tallystick.api.TrustFile;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.internal.JoinCheckpoint;
 import org.tallystick.proof.Checkpoint;
+import org.tallystick.storage.rocksdb.RocksDbStorage;
 import org.tallystick.support.AtomicFiles;
 
 /** The trust file that a node keeps, and joining with another node's. */
@@ -157,7 +158,7 @@ class TrustFileIT {
 
         try (NodeSettings settings = NodeSettings.load(temporary.resolve("second"), Map.of())) {
             AtomicFiles.deleteTree(settings.file("store"));
-            settings.restore(backup, settings.storage(), settings.genesis());
+            settings.restore(backup, RocksDbStorage.at(settings.file("store")), settings.genesis());
         }
 
         try (Tallystick second = node("second").join(given)) {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.TrustFile;
 import org.tallystick.api.bootstrap.LedgerStores;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.RecoveryCertificate;
@@ -35,6 +36,7 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.node.NodeHost.State;
 import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
+import org.tallystick.proof.Checkpoint;
 import org.tallystick.support.AtomicFiles;
 import org.tallystick.testkit.MockSigner;
 
@@ -81,6 +83,25 @@ class NodeHostTest {
                 .anyMatch(series -> series.family().equals("tallystick_tenants_troubled") && series.value() == 1);
         Files.writeString(genesis, own);
         us.write("breda");
+    }
+
+    @Test
+    void aTenantKeepsATrustFileAndWaitsForTheCheckpointOfTheOneThatItJoinedWith() {
+        Genesis genesis = template.genesis("joined", List.of("us"));
+        Hash chain = Checkpoint.of(genesis).chainId();
+        Checkpoint ahead = new Checkpoint(chain, 9, chain, genesis.config());
+        us.host.add("joined", new TrustFile(genesis, ahead), Map.of());
+        us.createAlone("kept", template);
+        long height = us.write("kept");
+
+        us.restart();
+
+        assertThat(TrustFile.load(us.directoryOf("kept").resolve(TrustFile.NAME)).checkpoint().height())
+                .isGreaterThanOrEqualTo(height);
+        TestHost.awaitWithTimeout().until(() -> us.host.ledger("joined").isPresent());
+        Ledger joined = us.host.ledger("joined").orElseThrow();
+        assertThat(joined.trust().checkpoint()).isEqualTo(ahead);
+        assertThat(joined.health().isRunning()).isFalse();
     }
 
     @Test

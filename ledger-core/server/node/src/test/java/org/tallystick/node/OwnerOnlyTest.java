@@ -16,6 +16,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.TrustFile;
 import org.tallystick.projection.SqlProjection;
 
 /** A node that is embedded in a host, whose umask it cannot choose. */
@@ -43,7 +44,7 @@ class OwnerOnlyTest {
     }
 
     @Test
-    void othersCanReadOnlyTheGenesisAlsoInDirectoriesThatWereOpen() throws Exception {
+    void othersCanReadOnlyTheGenesisAndTrustFileAlsoInDirectoriesThatWereOpen() throws Exception {
         for (String open : List.of("", "store", "store/db", "store/votes", "lists", "attachments")) {
             Files.setPosixFilePermissions(
                     Files.createDirectories(directory.resolve(open)), PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -70,7 +71,8 @@ class OwnerOnlyTest {
             ledger.operations().backup(directory.resolve("backup")).join();
         }
 
-        assertThat(exposed(directory).toList()).isSubsetOf(settings.path(Setting.GENESIS), bait);
+        assertThat(exposed(directory).toList())
+                .isSubsetOf(settings.path(Setting.GENESIS), settings.file(TrustFile.NAME), bait);
         assertThat(Files.getPosixFilePermissions(directory.resolve("attachments")))
                 .as("a mount point, which gets the access log once the node is a custodian")
                 .isEqualTo(PosixFilePermissions.fromString("rwx------"));
