@@ -32,8 +32,16 @@ final class NodeProofs {
         this.requests = parts.requests;
     }
 
+    /** A node with a gap in its history may lack the default links, and still has the proof that was requested. */
     CompletableFuture<ProofResult> prove(ProofRequest request) {
-        return requests.readLatest(parts -> parts.queries().prove(withLinks(request, parts.chain().head())));
+        return requests.readLatest(parts -> {
+            ProofRequest linked = withLinks(request, parts.chain().head());
+            return parts.queries()
+                    .prove(linked)
+                    .thenCompose(result -> result instanceof ProofResult.Pruned && !linked.equals(request)
+                            ? parts.queries().prove(request)
+                            : CompletableFuture.completedFuture(result));
+        });
     }
 
     /** Adds the links without which the holder of a trust file would reject the proof, unless the request has its own. */

@@ -163,7 +163,8 @@ final class CommandSyntax {
                 case "history" -> checkOperation(part, CommandSyntax::tables, isComplete, problems);
                 case "stake" -> checkForm(part, stakeActions, isComplete, problems);
                 case "prove" -> {
-                    if (rest.size() > 1) {
+                    boolean isOfHistory = rest.size() == 2 && rest.get(0).equals("history");
+                    if (rest.size() > 1 && !isOfHistory) {
                         checkOperation(rest, CommandSyntax::queries, isComplete, problems);
                     }
                 }

@@ -151,7 +151,7 @@ class ForkCommandIT {
         String strict = " --genesis genesis.json --checkpoint first.checkpoint --require-continuity";
         run(node, "prove bare.proof notebook ReadPage page=0", 0);
         run(node, "prove linked.proof --link 2 notebook ReadPage page=0", 0);
-        assertThat(run(null, "check-proof bare.proof" + strict, 1)).contains("a link to height 2");
+        assertThat(run(null, "check-proof bare.proof" + strict, 1)).contains("prove --link 2");
         assertThat(run(null, "check-proof linked.proof" + strict, 1)).contains("two blocks are attested at height 2");
     }
 }

@@ -96,7 +96,10 @@ class ProveTest {
                     .isEqualTo(height);
         }
         for (long height = 1; height <= head; height++) {
-            assertThat(proven(ProofRequest.history(height)).proof().claims()).hasSize(1);
+            Proof history = proven(ProofRequest.history(height)).proof();
+            assertThat(history.claims()).filteredOn(Claim.Continues.class::isInstance).hasSize(1);
+            assertThat(history.blockAt(height - 1)).isPresent();
+            assertThat(history.blockAt(height)).isPresent();
         }
     }
 

@@ -262,7 +262,8 @@ class ManyEpochsTest {
 
     private static void assertLinks(FinalChain chain, int... heights) {
         long head = chain.head().height();
-        LightClient client = fromGenesis().movedTo(checkpoint(head - 1).orElseThrow());
+        LightClient client =
+                fromGenesis().movedTo(checkpoint(head - 1).orElseThrow()).acceptingUnlinkedHistory();
         for (int height : heights) {
             Bytes file =
                     prove(chain, ProofRequest.history(height).since(head - 1).linking(height));
