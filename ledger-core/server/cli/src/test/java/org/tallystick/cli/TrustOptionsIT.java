@@ -198,11 +198,11 @@ class TrustOptionsIT {
     void anAcceptedSoleSignerIsNamedInTextAndInJson() {
         String saved = "saved.proof --trust trust.json --accept-one-signer";
         assertThat(check(saved, 0))
-                .contains("Attested by 1 of 1", "alone, \"founder\", has signed this proof", "not linked")
+                .contains("Attested by 1 of 1", "alone, \"founder\", attests this proof", "not linked")
                 .doesNotContain("rests on the checkpoint");
         assertThat(check(saved + " --json", 0)).contains("\"soleSigners\":[\"founder\"]", "\"linked\":false");
         assertThat(check("new.proof --trust genesis.json --accept-one-signer", 0))
-                .contains(" of 4 validators", "alone, \"founder\", has signed a change");
+                .contains(" of 4 validators", "alone, \"founder\", attests a change");
     }
 
     @Test

@@ -43,7 +43,7 @@ public final class TrustReport {
             lines.add("This holds only by the " + recovery.describe() + ", which you accepted.");
         }
         for (String name : soleSigners()) {
-            lines.add("One validator alone, " + SafeText.quote(name) + ", has signed "
+            lines.add("One validator alone, " + SafeText.quote(name) + ", attests "
                     + (isSoleAttestor(name) ? "this proof" : "a change of validators or rules in this proof")
                     + "; its key can sign another history too.");
         }
