@@ -22,7 +22,7 @@ test('a client with a recent checkpoint trusts the real ledger, and not the old 
   await assert.rejects(misled.proveBlock(1));
   // A gateway of the attacker's own making would ignore the epoch that the client asks for.
   const forged = await misled.bytes('/v1/proofs/blocks/1');
-  await verifyProof(misled.genesis, forged, { now: justInTime });
+  await verifyProof(misled.genesis, forged, { now: justInTime, acceptOneSigner: true });
   await assert.rejects(verifyProof(misled.genesis, forged, { checkpoint, now: tooLate }), { reason: 'BAD_PROOF' });
 });
 

@@ -34,7 +34,7 @@ test("the auditor's evidence names the recovery on which it rests", async () => 
 });
 
 test("a checker's newer knowledge still rests on the recovery of the earlier one", async () => {
-  const earlier = { ...(await readKnowledge(GENESIS, OLDER_FILE)), recoveries: [RECOVERY] };
+  const earlier = { ...(await readKnowledge(GENESIS, OLDER_FILE, { acceptOneSigner: true })), recoveries: [RECOVERY] };
   assert.deepEqual(KNOWLEDGE.recoveries, []);
   assert.deepEqual((await updateKnowledge(earlier, GENESIS, NEWER_FILE)).recoveries, [RECOVERY]);
 });

@@ -24,7 +24,7 @@ export const CASES = recorded.cases;
 export const GENESIS = await readGenesis(fromHex(recorded.genesis));
 export const NEWER_FILE = fromHex(recorded.knowledge);
 export const OLDER_FILE = fromHex(recorded.olderKnowledge);
-export const KNOWLEDGE = await readKnowledge(GENESIS, NEWER_FILE);
+export const KNOWLEDGE = await readKnowledge(GENESIS, NEWER_FILE, { acceptOneSigner: true });
 
 /** @param {string} name */
 export function recordedCase(name) {

@@ -48,7 +48,7 @@ test('the schema that the checker brings along is that of the contract', () => {
 });
 
 test('a proof that leaves out any claim, or has it of another contract, is no knowledge', async () => {
-  const { values } = await verifyProof(GENESIS, NEWER_FILE);
+  const { values } = await verifyProof(GENESIS, NEWER_FILE, { acceptOneSigner: true });
   for (const left of values.filter(({ space }) => space === 'certificates')) {
     const others = values.filter((value) => value !== left);
     assert.throws(() => readCatalogue(others), { reason: 'BAD_PROOF' });

@@ -47,7 +47,7 @@ const LEASE = notarized('lease.txt', 'rent: 900');
  * @param {import('#gateway/tallystick.js').Trust} [trust]
  */
 async function verify(file, trust) {
-  return verifyNotarized(await readProof(file), genesis, trust);
+  return verifyNotarized(await readProof(file), genesis, { acceptOneSigner: true, ...trust });
 }
 
 test('the hash of a stream is SHA-256, wherever the stream ends or is cut', () => {
@@ -121,7 +121,9 @@ test('no change to the signer or the tree, and no proof of another entry, is acc
     await assert.rejects(verify(file.with(index, file[index] ^ 1)));
   }
   const { ledgerProof } = await readProof(kept('lease-2.txt.notary'));
-  await assert.rejects(verifyNotarized({ ...proof, ledgerProof }, genesis), { reason: 'BAD_PROOF' });
+  await assert.rejects(verifyNotarized({ ...proof, ledgerProof }, genesis, { acceptOneSigner: true }), {
+    reason: 'BAD_PROOF',
+  });
 });
 
 test('files are compared by content', () => {

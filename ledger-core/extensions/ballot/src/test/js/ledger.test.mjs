@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { GENERATOR, ORDER, toPaddedHex } from '#ballot/group.js';
-import { compareWithLedger, winnersOf } from '#ballot/verifier/ledger.js';
+import { compareWithLedger, readLedgerProof, winnersOf } from '#ballot/verifier/ledger.js';
+import { fromHex, readGenesis } from '#gateway/tallystick.js';
+import { TRUST_VECTORS } from '../../../../../server/gateway/src/test/js/vectors.mjs';
 
 /** Made by `FactorClaimTest` in Java. */
 const PROOF =
@@ -108,4 +110,13 @@ test('a contract that shows anything else than its record says is found out', as
 
 test('winners go by votes, then cost, then place; none has no votes or exceeds what is left', () => {
   assert.deepEqual(winnersOf([5, 5, 5, 4, 1, 0], [40n, 30n, 40n, 31n, 30n, 0n], 100n), [1, 0, 4]);
+});
+
+test('a proof that rests on the founder alone is read only if one signer is accepted', async () => {
+  const [encoded, forged, current] = ['genesis', 'forged', 'trust.current'].map((name) => fromHex(TRUST_VECTORS[name]));
+  const ledger = { genesis: await readGenesis(encoded), schema: /** @type {any} */ ({}) };
+  for (const trust of [{}, { trust: current }]) {
+    await assert.rejects(readLedgerProof(forged, { ...ledger, trust }), { reason: 'ONE_SIGNER' });
+  }
+  await assert.rejects(readLedgerProof(forged, { ...ledger, trust: { acceptOneSigner: true } }), /not about a poll/);
 });

@@ -1,5 +1,6 @@
 // The choice among relays. That a proof is true is the client's matter, so these relays give rows without one.
 import assert from 'node:assert/strict';
+import { TRUST_VECTORS } from '../../../../../server/gateway/src/test/js/vectors.mjs';
 import { test } from 'node:test';
 import { deriveCredential } from '#ballot/codes.js';
 import { Relays } from '#ballot/relays.js';
@@ -169,4 +170,20 @@ test('other relays prove from the checkpoint of the first, unless the ledger is 
 
   await (await Relays.around('own', { chainId: 'aa' }, { connectTo })).proveRow('heads', {});
   assert.deepEqual(checkpoints, { own: undefined, other: undefined });
+});
+
+test('a trust file pins the ledger, and no relay replaces its checkpoint', async (t) => {
+  t.mock.method(globalThis, 'fetch', async () => Response.json({ chainId: 'aa', relays: ['other'], checkpoint: '07' }));
+  const trust = Buffer.from(TRUST_VECTORS['trust.current'], 'hex').toString();
+  /** @type {unknown[]} */
+  const used = [];
+  /** @type {any} */
+  const connectTo = async (/** @type {string} */ _, /** @type {any} */ options) => {
+    used.push([options.chainId.length, options.trust, options.checkpoint]);
+    return { proveRow: async () => ({ height: '5', value: null }) };
+  };
+
+  await (await Relays.around('own', { trust }, { connectTo })).proveRow('heads', {});
+
+  assert.deepEqual(used, Array(2).fill([64, trust, undefined]));
 });

@@ -13,7 +13,7 @@ const authorities = bytesOf(CASES, 'authorities').toString();
 
 /** @param {string} name of a case */
 function trustOf(name) {
-  return { authorities, now: () => Date.parse(CASES.get(name)?.fields[0] ?? '') };
+  return { authorities, acceptOneSigner: true, now: () => Date.parse(CASES.get(name)?.fields[0] ?? '') };
 }
 
 /**
@@ -43,7 +43,11 @@ function clientThatGets(response) {
   /** @type {string[]} */
   const asked = [];
   const bytes = async (/** @type {string} */ path) => asked.push(path) && response;
-  return { genesis, trust: trustOf(RENEWED), asked, bytes };
+  return {
+    verifyProof: (/** @type {Uint8Array} */ file) => verifyProof(genesis, file, trustOf(RENEWED)),
+    asked,
+    bytes,
+  };
 }
 
 for (const [name, { fields }] of [...CASES].filter(([, row]) => row.fields.length > 0)) {
@@ -53,7 +57,7 @@ for (const [name, { fields }] of [...CASES].filter(([, row]) => row.fields.lengt
 }
 
 test('a plain proof has no anchor, and an anchor alone is no proof', async () => {
-  assert.equal((await verifyProof(genesis, PROOF, { authorities })).anchor, undefined);
+  assert.equal((await verifyProof(genesis, PROOF, { authorities, acceptOneSigner: true })).anchor, undefined);
   await assert.rejects(verifyProof(genesis, bytesOf(CASES, PLAIN), { authorities }), { reason: 'BAD_PROOF' });
 });
 
@@ -69,7 +73,10 @@ test('each receipt is named with what it is worth', async () => {
 
 test('trust comes from the verifier alone', async () => {
   const file = Buffer.concat([PROOF, bytesOf(CASES, PLAIN)]);
-  assert.equal(await summaryOf(verifyProof(genesis, file, { now: trustOf(PLAIN).now })), 'UNCONFIRMED');
+  assert.equal(
+    await summaryOf(verifyProof(genesis, file, { ...trustOf(PLAIN), authorities: undefined })),
+    'UNCONFIRMED',
+  );
   await assert.rejects(verifyProof(genesis, file, { authorities: 'nonsense' }), { reason: 'MALFORMED' });
 });
 
@@ -116,4 +123,11 @@ test('a history is compared by the root that the validators attest', async () =>
     /** @type {any} */ ({ proveBlock: async () => ({ historyRoot }) });
   assert.equal((await compareHistory(clientWith(anchor.root), anchor)).isExtended, true);
   assert.equal((await compareHistory(clientWith('00'.repeat(32)), anchor)).isExtended, false);
+});
+
+test('an anchor does not make up for a proof that rests on one signer', async () => {
+  const file = Buffer.concat([PROOF, bytesOf(CASES, PLAIN)]);
+  await assert.rejects(verifyProof(genesis, file, { ...trustOf(PLAIN), acceptOneSigner: false }), {
+    reason: 'ONE_SIGNER',
+  });
 });

@@ -10,20 +10,22 @@ const ENTRY = JSON.parse(ENTRY_VECTORS['entry.3']);
 const FILE = Buffer.from(ENTRY_VECTORS['proof.3'], 'hex');
 const HASH_SIZE = 32;
 
+const verify = (/** @type {Uint8Array} */ file) => verifyProof(genesis, file, { acceptOneSigner: true });
+
 test('a proof gives the entry that Java reads, as text or as bytes', async () => {
   for (const index of [0, 3]) {
-    const { entries } = await verifyProof(genesis, fromHex(ENTRY_VECTORS[`proof.${index}`]));
+    const { entries } = await verify(fromHex(ENTRY_VECTORS[`proof.${index}`]));
     assert.deepEqual(entries, [JSON.parse(ENTRY_VECTORS[`entry.${index}`])]);
   }
 });
 
 test("no byte of an entry's name, place, salt, content or path can be changed", async () => {
   const content = FILE.subarray(0, -HASH_SIZE);
-  await verifyProof(genesis, withChecksum(content));
+  await verify(withChecksum(content));
   for (let at = content.lastIndexOf(ENTRY.log); at < content.length; at++) {
     const forged = Buffer.from(content);
     forged[at] ^= 1;
-    await assert.rejects(verifyProof(genesis, withChecksum(forged)), { reason: 'BAD_PROOF' }, `byte ${at}`);
+    await assert.rejects(verify(withChecksum(forged)), { reason: 'BAD_PROOF' }, `byte ${at}`);
   }
 });
 
@@ -33,7 +35,7 @@ test('an index before the segment does not pass for its first entry', async () =
   const startOfIndex = forged.lastIndexOf(ENTRY.log) + ENTRY.log.length + 8;
   assert.equal(forged.readBigUInt64BE(startOfIndex), 1n);
   forged.writeBigUInt64BE(0n, startOfIndex);
-  await assert.rejects(verifyProof(genesis, withChecksum(forged)), { reason: 'BAD_PROOF' });
+  await assert.rejects(verify(withChecksum(forged)), { reason: 'BAD_PROOF' });
 });
 
 test('the client hands over only the entry that it has asked for, and the contents in a stream', async (context) => {

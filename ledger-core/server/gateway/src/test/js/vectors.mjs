@@ -19,6 +19,7 @@ export const VECTORS = readVectors('v1.txt');
 export const ORDER_VECTORS = readVectors('orders.txt');
 export const POWER_VECTORS = readVectors('power.txt');
 export const ENTRY_VECTORS = readVectors('log-entries.txt');
+export const TRUST_VECTORS = readVectors('trust.txt');
 export const KEY_PROOFS = readVectors('key-proofs.txt');
 
 /** @param {string} file which explains the words of its lines */

@@ -24,10 +24,10 @@ final class TrustScreen {
                 "[type=file]",
                 new FilePayload("trusted", "", checkpoint.toBytes().toArray()));
         page.getByLabel("Id of the checkpoint").fill(checkpoint.block().toHex());
-        press(page, "Use the checkpoint");
-        see(page, "not the checkpoint that you mean");
+        press(page, "Use the file");
+        see(page, "not the trust file or checkpoint that you mean");
         page.getByLabel("Id of the checkpoint").fill(checkpoint.id().toHex());
-        press(page, "Use the checkpoint");
+        press(page, "Use the file");
         see(page, "Proofs start from a checkpoint");
     }
 }

@@ -26,6 +26,7 @@ export { decode, decodeCall, encode, encodeCall } from './js/client/values.js';
 /** @typedef {import('./js/client/genesis.js').Checkpoint} Checkpoint */
 /** @typedef {import('./js/client/genesis.js').Config} Config */
 /** @typedef {import('./js/client/genesis.js').Genesis} Genesis */
+/** @typedef {import('./js/client/genesis.js').TrustFile} TrustFile */
 /** @typedef {import('./js/client/orders.js').ReadOrder} ReadOrder */
 /** @typedef {import('./js/client/orders.js').Step} Step */
 /** @typedef {import('./js/client/proofs.js').Proof} Proof */

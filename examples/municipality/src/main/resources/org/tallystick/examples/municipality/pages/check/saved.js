@@ -1,4 +1,5 @@
 // The entry point of a saved offline copy of the verifier. Updated lists are imported from a file.
+import { forFetchedProof } from '../../js/client/proofs.js';
 import { fromHex, readGenesis } from '../../tallystick.js';
 import { card, el, fill, output } from '../kit/kit.js';
 import { showSavedPage } from '../kit/saved-page.js';
@@ -34,7 +35,8 @@ function listsField(take) {
 /** @param {BuiltIn} builtIn */
 async function drawSaved({ checkpoint, acceptRecoveries, ...bytes }) {
   const genesis = await readGenesis(fromHex(bytes.genesis));
-  const trust = { checkpoint: checkpoint ? fromHex(checkpoint) : undefined, acceptRecoveries };
+  // The first lists came from the town with this page. Imported ones are verified from their checkpoint.
+  const trust = forFetchedProof({ checkpoint: checkpoint ? fromHex(checkpoint) : undefined, acceptRecoveries });
   const lists = listsStatus({ knowledge: await readKnowledge(genesis, fromHex(bytes.lists), trust) });
   const field = listsField(async (file) =>
     lists.show({ knowledge: await updateKnowledge(lists.knowledge(), genesis, file, trust) }),

@@ -1,4 +1,5 @@
 // Fetches the verifier's trust data and caches the newest version. The requests are identical for all users.
+import { forFetchedProof } from '../../js/client/proofs.js';
 import { fromHex, readGenesis } from '../../tallystick.js';
 import { SECOND, pause, refuse, storedTrust } from '../kit/kit.js';
 import { readKnowledge, updateKnowledge } from './format/knowledge.js';
@@ -48,7 +49,7 @@ export async function fetchGenesis() {
  * @returns {Promise<Knowledge | undefined>}
  */
 async function stillTrusted(genesis, file) {
-  return file && readKnowledge(genesis, file, storedTrust(genesis.chainId)).catch(() => undefined);
+  return file && readKnowledge(genesis, file, forFetchedProof(storedTrust(genesis.chainId))).catch(() => undefined);
 }
 
 /**
@@ -69,7 +70,7 @@ export async function keptKnowledge(genesis) {
  * @throws the problem, if the browser has no knowledge either
  */
 export async function renewKnowledge(genesis, inUse) {
-  const trust = storedTrust(genesis.chainId);
+  const trust = forFetchedProof(storedTrust(genesis.chainId));
   /** @returns {Promise<Renewal>} */
   const renew = async () => {
     const [stored, own] = await Promise.all([keptKnowledge(genesis), stillTrusted(genesis, inUse)]);

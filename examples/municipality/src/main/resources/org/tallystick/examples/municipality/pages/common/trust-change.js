@@ -3,8 +3,8 @@ import { toHex } from '../../tallystick.js';
 import { redraw, settings, storedTrust } from '../kit/kit.js';
 
 function describeTrust() {
-  const { checkpoint, acceptRecoveries, authorities } = storedTrust(settings.chainId);
-  return JSON.stringify([checkpoint && toHex(checkpoint), acceptRecoveries, authorities]);
+  const { checkpoint, trust, acceptRecoveries, authorities } = storedTrust(settings.chainId);
+  return JSON.stringify([checkpoint && toHex(checkpoint), trust, acceptRecoveries, authorities]);
 }
 
 /**

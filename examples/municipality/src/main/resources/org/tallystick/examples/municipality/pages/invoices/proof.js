@@ -2,6 +2,7 @@
 /** @import { InvoiceId } from './paths.js' */
 /** @import { Proof } from '../../tallystick.js' */
 /** @import { InvoiceDocument } from './sheet.js' */
+import { forFetchedProof } from '../../js/client/proofs.js';
 import { rowKey, rowValue } from '../../js/client/records.js';
 import { readCheckpoint, verifyProof } from '../../tallystick.js';
 import { ensure, fromBase64, read, session } from '../kit/kit.js';
@@ -20,7 +21,7 @@ export async function checkProof(id, shown) {
   const { genesis, trust } = session.client;
   const sinceEpoch = trust.checkpoint ? readCheckpoint(trust.checkpoint).config.epoch : 0;
   const { content } = await read('ProveInvoice', { invoice: id, sinceEpoch });
-  const proof = await verifyProof(genesis, fromBase64(content), trust);
+  const proof = await verifyProof(genesis, fromBase64(content), forFetchedProof(trust));
   const schema = await session.client.schema(CONTRACT);
 
   /** @type {(table: string, key: unknown) => any} */

@@ -121,6 +121,7 @@ function particulars({ proof, entry, ledger }) {
   );
   return [
     ledger.recoveries.map(({ height }) => note('warn', t('check.recovery', { height }))),
+    ledger.soleSigner && el('p', t('check.soleSigner', { name: organisationNames(ledger.signers) })),
     disclosure(t('check.details'), el('p', t('check.attested', { names: organisationNames(ledger.signers) })), details),
   ];
 }
@@ -146,6 +147,9 @@ function cutForm({ proof, files }) {
 function unproven(error) {
   if (error.reason === 'RECOVERY_NOT_ACCEPTED') {
     return problem(error);
+  }
+  if (error.signer) {
+    return note('bad', el('strong', t('check.oneSigner', { name: organisationNames([error.signer]) })));
   }
   return note('bad', el('strong', t('check.unproven')), el('small', { lang: 'en' }, error.message));
 }

@@ -35,6 +35,9 @@ export default {
   'check.differs': 'Niet bewezen: deze {count:number} documenten zijn gewijzigd, of horen bij een ander bewijs.',
   'check.differs.one': 'Niet bewezen: dit document is gewijzigd, of hoort bij een ander bewijs.',
   'check.unproven': 'Dit bestand bewijst hier niets. Het is beschadigd, vervalst of van een ander grootboek.',
+  'check.oneSigner':
+    'Niet bewezen: dit bestand steunt alleen op de sleutel van {name}. Laat de huidige leden het bevestigen.',
+  'check.soleSigner': '{name} tekende er als enige voor.',
   'check.notCompared': 'Het bewijs is geldig, maar er is geen document vergeleken. Kies ook de documenten.',
   'check.covers': 'Het bewijst dat deze bestonden op {time}:',
   'check.recorded': 'De leden van het grootboek noemen {time} als tijd van vastlegging.',
@@ -73,6 +76,7 @@ export default {
   'trust.ledger': 'Grootboek',
   'trust.id': 'Kenmerk',
   'trust.checkpoint': 'Vanaf blok',
+  'trust.oneSigner': 'Aanvaard een bewijs dat alleen steunt op de oprichter, die alles kan tekenen',
   'trust.authorities':
     'Bij de pagina hoort een lijst van tijdstempeldiensten. U kunt in plaats daarvan uw eigen lijst gebruiken.',
   'trust.noAuthorities': 'Bij de pagina hoort geen tijdstempeldienst. U kunt er zelf een opgeven.',

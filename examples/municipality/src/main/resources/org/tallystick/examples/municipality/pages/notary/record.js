@@ -3,6 +3,7 @@
 /** @import { Key } from '../../tallystick.js' */
 /** @import { NotaryProof } from './proof-file.js' */
 /** @import { Proven } from './verdict.js' */
+import { forFetchedProof } from '../../js/client/proofs.js';
 import { fromHex } from '../../tallystick.js';
 import { dropField } from '../common/drop-field.js';
 import {
@@ -48,7 +49,7 @@ const CODE_PURPOSE = 'notary';
  */
 export async function proveNow(proof) {
   const ledgerProof = fromHex(await read('ProveRoot', { root: proof.root, signer: proof.signer }));
-  return verifyNotarized({ ...proof, ledgerProof }, session.client.genesis, session.client.trust);
+  return verifyNotarized({ ...proof, ledgerProof }, session.client.genesis, forFetchedProof(session.client.trust));
 }
 
 /**

@@ -23,10 +23,17 @@ export async function start() {
 
 /** @returns {Promise<BuiltInTrust>} what this browser was told to trust on the ledger's page, and the town's authorities */
 async function presentTrust() {
-  const { checkpoint, acceptRecoveries = [], authorities } = session.client.trust;
+  const { client } = session;
+  const {
+    checkpoint,
+    trust,
+    acceptRecoveries = [],
+    authorities,
+  } = await client.currentTrust().catch(() => client.trust);
   return {
     authorities: authorities || (await read('NotaryAuthorities')),
     checkpoint: checkpoint && toHex(checkpoint),
+    trust,
     recoveries: acceptRecoveries,
   };
 }
@@ -63,7 +70,7 @@ async function drawCheckAtTown(_, signal) {
   const builtIn = await presentTrust();
   const saveCopy = async () => {
     const { encoded } = JSON.parse(new TextDecoder().decode(await session.client.bytes('/v1/genesis')));
-    const data = { genesis: encoded, trust: builtIn };
+    const data = { genesis: encoded, trust: { ...builtIn, acceptOneSigner: false } };
     await savePage('notary.html', { entry: new URL('saved.js', import.meta.url).href, data, owner: town.name });
   };
   return [

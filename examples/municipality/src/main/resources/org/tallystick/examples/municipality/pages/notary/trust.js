@@ -1,9 +1,10 @@
 // The verifier's trust anchors. None comes from a proof.
 /** @import { Child } from '../../parts.js' */
-/** @import { Genesis, Trust } from '../../tallystick.js' */
+/** @import { Genesis, Trust, TrustFile } from '../../tallystick.js' */
+import { checkpointOf } from '../../js/client/genesis.js';
 import { readPem } from '../../js/client/x509.js';
 import { fromHex, readCheckpoint } from '../../tallystick.js';
-import { disclosure, el, facts, form, inputField, refuse, storedTrust } from '../kit/kit.js';
+import { checkbox, disclosure, el, facts, form, inputField, refuse, storedTrust } from '../kit/kit.js';
 import { t } from './texts.js';
 
 /**
@@ -11,6 +12,8 @@ import { t } from './texts.js';
  * @typedef {object} BuiltInTrust
  * @property {string} authorities root certificates in PEM
  * @property {string} [checkpoint] in hexadecimal
+ * @property {TrustFile} [trust]
+ * @property {boolean} [acceptOneSigner]
  * @property {readonly string[]} recoveries
  */
 
@@ -19,9 +22,11 @@ import { t } from './texts.js';
  * @param {BuiltInTrust} builtIn
  * @returns {Trust}
  */
-export function trustOf({ chainId }, { authorities, checkpoint, recoveries }) {
+export function trustOf({ chainId }, { authorities, checkpoint, trust, acceptOneSigner, recoveries }) {
   return {
     authorities,
+    trust,
+    acceptOneSigner,
     checkpoint: checkpoint ? fromHex(checkpoint) : undefined,
     acceptRecoveries: [...recoveries, ...(storedTrust(chainId).acceptRecoveries ?? [])],
   };
@@ -50,7 +55,12 @@ export function trustPanel(genesis, builtIn) {
     builtIn.authorities = pem;
     return el('p', t('trust.replaced'));
   };
-  const checkpoint = builtIn.checkpoint ? readCheckpoint(fromHex(builtIn.checkpoint)) : null;
+  const trusted = checkpointOf(trustOf(genesis, builtIn));
+  const checkpoint = trusted ? readCheckpoint(trusted) : null;
+  const oneSigner = checkbox(t('trust.oneSigner'), 'oneSigner');
+  oneSigner.onchange = () => {
+    builtIn.acceptOneSigner = oneSigner.querySelector('input')?.checked;
+  };
   return disclosure(
     t('trust.title'),
     el('p', t('trust.compare')),
@@ -59,6 +69,7 @@ export function trustPanel(genesis, builtIn) {
       [t('trust.id'), el('code.whole', genesis.chainId)],
       [t('trust.checkpoint'), checkpoint && String(checkpoint.height)],
     ),
+    genesis.config.validators.length === 1 && oneSigner,
     el('p', t(builtIn.authorities ? 'trust.authorities' : 'trust.noAuthorities')),
     form(inputField(t('trust.file'), 'authorities', { type: 'file' }), { label: t('trust.use'), run }),
   );

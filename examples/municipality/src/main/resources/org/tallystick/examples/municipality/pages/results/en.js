@@ -96,6 +96,7 @@ export default {
     'The result fits the ballots. But a key holder who votes last can shift it, and only the proof rules that out.',
   'valid.noResult': 'It has no result.',
   'valid.ledger': 'It is the record that {names} signed for, as of {time:moment}.',
+  'valid.soleSigner': '{name} signed alone, and could sign another record too.',
   'valid.noLedger':
     'Anybody can make such a file. Only the proof shows that it is the record of a real poll on this ledger.',
   'valid.onlyPeople': 'No program can check that the codes went to the right people, one each.',
@@ -103,6 +104,8 @@ export default {
   'verdict.wrong': 'This is not right.',
   'verdict.report': 'Fetch the files once more. If this stays, keep them and tell the organisations that hold the key.',
   'verdict.undecided': 'This page cannot check a record of this kind or size. It may be right or wrong.',
+  'verdict.oneSigner':
+    'Not proven: the proof rests on the key of {name} alone. Fetch a new proof, or give a trust file below.',
   'verdict.stopped': 'Stopped. The check was not finished.',
   'verdict.unreadable': 'The file could not be read. Choose it again.',
   'fault.file': 'The file is damaged or changed, or it is not the record of a poll.',
@@ -135,6 +138,11 @@ export default {
   'trust.compare': 'Compare the id with the one that another organisation of this ledger gives you.',
   'trust.name': 'Ledger',
   'trust.id': 'Id',
+  'trust.file': 'Trust file (trust.json) from a member, never from the sender of the proof',
+  'trust.use': 'Use the trust file',
+  'trust.taken': 'This page now trusts block {height}.',
+  'trust.badFile': 'This is not a trust file of this ledger.',
+  'trust.oneSigner': 'Accept a proof that rests on the founder alone, who can sign anything',
   'copy.title': 'Keep this verifier',
   'copy.lead': 'A copy is one file. It works without a connection, also years from now, and it can send nothing.',
   'copy.button': 'Save a copy of this page',

@@ -105,6 +105,7 @@ export default {
     'alleen het bewijs sluit dat uit.',
   'valid.noResult': 'Er staat geen uitslag in.',
   'valid.ledger': 'Het is het verslag waarvoor {names} tekenden, naar de stand van {time:moment}.',
+  'valid.soleSigner': '{name} tekende als enige, en kan ook een ander verslag tekenen.',
   'valid.noLedger':
     'Iedereen kan zo’n bestand maken. Alleen het bewijs toont dat het van een echte peiling in dit grootboek is.',
   'valid.onlyPeople': 'Geen programma kan controleren of de codes bij de juiste mensen kwamen, ieder één.',
@@ -114,6 +115,9 @@ export default {
     'Haal de bestanden nog eens op. Blijft dit zo? Bewaar ze en meld het aan de organisaties met de sleutel.',
   'verdict.undecided':
     'Deze pagina kan een verslag van deze soort of grootte niet controleren. Het kan goed of fout zijn.',
+  'verdict.oneSigner':
+    'Niet bewezen: het bewijs steunt alleen op de sleutel van {name}. Haal een nieuw bewijs op, of geef ' +
+    'hieronder een vertrouwensbestand.',
   'verdict.stopped': 'Gestopt. De controle is niet afgemaakt.',
   'verdict.unreadable': 'Het bestand kon niet worden gelezen. Kies het opnieuw.',
   'fault.file': 'Het bestand is beschadigd of gewijzigd, of het is geen verslag van een peiling.',
@@ -147,6 +151,11 @@ export default {
   'trust.compare': 'Vergelijk het kenmerk met wat een andere organisatie van dit grootboek u opgeeft.',
   'trust.name': 'Grootboek',
   'trust.id': 'Kenmerk',
+  'trust.file': 'Vertrouwensbestand (trust.json) van een lid, nooit van de afzender van het bewijs',
+  'trust.use': 'Gebruik het vertrouwensbestand',
+  'trust.taken': 'Deze pagina vertrouwt nu blok {height}.',
+  'trust.badFile': 'Dit is geen vertrouwensbestand van dit grootboek.',
+  'trust.oneSigner': 'Aanvaard een bewijs dat alleen steunt op de oprichter, die alles kan tekenen',
   'copy.title': 'Bewaar deze pagina',
   'copy.lead': 'Een kopie is één bestand. Het werkt zonder verbinding, ook over jaren, en het kan niets versturen.',
   'copy.button': 'Bewaar een kopie van deze pagina',

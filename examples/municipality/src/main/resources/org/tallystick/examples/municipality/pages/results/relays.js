@@ -9,8 +9,8 @@ export function ownRelay() {
 
 /** The trust settings configured in the block explorer. */
 export function presentTrust() {
-  const { checkpoint, acceptRecoveries = [] } = storedTrust(settings.chainId);
-  return { checkpoint, acceptRecoveries };
+  const { checkpoint, trust, acceptRecoveries = [] } = storedTrust(settings.chainId);
+  return { checkpoint, trust, acceptRecoveries };
 }
 
 /** @returns {Promise<Relays>} */

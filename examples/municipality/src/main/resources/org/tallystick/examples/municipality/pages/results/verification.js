@@ -24,7 +24,7 @@ const FAULTS = /** @type {const} */ ({
   ballot: ['OTHER_ELECTION', 'CHOICE_PROOF', 'BLANK_PROOF', 'OVERALL_PROOF'],
   tally: ['TALLY'],
   result: ['DECRYPTION', 'TOO_FEW_DECRYPTIONS', 'RESULT'],
-  proof: ['BAD_PROOF'],
+  proof: ['BAD_PROOF', 'NOT_LINKED'],
   otherRecord: ['OTHER_POLL', 'OTHER_RECORD'],
   otherFigures: ['OTHER_FIGURES'],
 });
@@ -117,6 +117,7 @@ function validWords({ record, poll }) {
       checked.map((line) => line && el('li', line)),
     ),
     !poll && el('p', t('valid.noLedger')),
+    poll?.proof.soleSigner && el('p', t('valid.soleSigner', { name: organisationNames(poll.proof.signers) })),
     annulment && el('p', t('poll.annulment', annulment)),
     poll?.proof.recoveries.map(({ height }) => el('p', t('origin.recovery', { height }))),
     el('p', t('valid.onlyPeople')),
@@ -133,6 +134,9 @@ function faultWords(error) {
   }
   if (error.recovery) {
     return problem(error);
+  }
+  if (error.signer) {
+    return note('bad', el('strong', t('verdict.oneSigner', { name: organisationNames([error.signer]) })));
   }
   const detail = el('small', { lang: 'en' }, `${error.reason}: ${error.message}`);
   if (UNDECIDED.includes(error.reason)) {

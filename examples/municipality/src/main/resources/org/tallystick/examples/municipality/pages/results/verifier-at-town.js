@@ -10,8 +10,9 @@ import { t } from './texts.js';
 import { drawVerifier } from './verifier.js';
 
 async function trustedLedger() {
-  const trust = presentTrust();
-  const client = await connect(ownRelay(), { chainId: settings.chainId, ...trust });
+  const given = presentTrust();
+  const client = await connect(ownRelay(), { chainId: settings.chainId, ...given });
+  const trust = { ...given, trust: (await client.currentTrust().catch(() => given)).trust };
   const { encoded } = JSON.parse(new TextDecoder().decode(await client.bytes('/v1/genesis')));
   return { genesis: client.genesis, encoded, schema: await client.schema('poll'), trust };
 }

@@ -2,9 +2,22 @@
 /** @import { Child } from '../../parts.js' */
 /** @import { TrustedLedger } from '../ballot/verifier/ledger.js' */
 /** @import { Findings } from './verification.js' */
+import { checkpointIn, trustAnchor } from '../../js/client/genesis.js';
 import { compareWithLedger, readLedgerProof } from '../ballot/verifier/ledger.js';
 import { dropField } from '../common/drop-field.js';
-import { card, disclosure, el, ensure, facts, form, formatList, formatNumber } from '../kit/kit.js';
+import {
+  card,
+  checkbox,
+  disclosure,
+  el,
+  ensure,
+  facts,
+  form,
+  formatList,
+  formatNumber,
+  inputField,
+  note,
+} from '../kit/kit.js';
 import { questionChart } from './chart.js';
 import { budgetOf } from './chart-rows.js';
 import { t } from './texts.js';
@@ -31,10 +44,38 @@ function contents({ record: { election, trustees, result, weight, counted, lastE
   return [card(t('contents.title'), particulars), charts];
 }
 
-/** @param {TrustedLedger} ledger */
-function trustPanel({ genesis }) {
-  const identity = facts([t('trust.name'), genesis.network], [t('trust.id'), el('code.whole', genesis.chainId)]);
-  return disclosure(t('trust.title'), el('p', t('trust.compare')), identity);
+/**
+ * Shows the trusted ledger, and lets the reader give a trust file or accept one signer.
+ * @param {TrustedLedger} ledger is changed
+ * @param {() => void} onChange
+ */
+function trustPanel(ledger, onChange) {
+  const { genesis } = ledger;
+  /** @param {TrustedLedger['trust']} settings */
+  const change = (settings) => {
+    ledger.trust = { ...ledger.trust, ...settings };
+    onChange();
+  };
+  /** @type {(values: Record<string, string>, files: Record<string, File>) => Promise<Child>} */
+  const run = async (_, { trustFile }) => {
+    const trust = await trustFile.text();
+    try {
+      const { height } = trustAnchor(genesis, checkpointIn(trust));
+      change({ trust, checkpoint: undefined });
+      return el('p', t('trust.taken', { height }));
+    } catch {
+      return note('bad', t('trust.badFile'));
+    }
+  };
+  const oneSigner = checkbox(t('trust.oneSigner'), 'oneSigner');
+  oneSigner.onchange = () => change({ acceptOneSigner: oneSigner.querySelector('input')?.checked });
+  return disclosure(
+    t('trust.title'),
+    el('p', t('trust.compare')),
+    facts([t('trust.name'), genesis.network], [t('trust.id'), el('code.whole', genesis.chainId)]),
+    form(inputField(t('trust.file'), 'trustFile', { type: 'file' }), { label: t('trust.use'), run }),
+    genesis.config.validators.length === 1 && oneSigner,
+  );
 }
 
 /**
@@ -44,7 +85,8 @@ function trustPanel({ genesis }) {
  * @param {AbortSignal} [options.signal]
  * @returns {Child}
  */
-export function drawVerifier({ ledger, ...options }) {
+export function drawVerifier({ ledger: given, ...options }) {
+  const ledger = given && { ...given }; // the reader's changes do not reach a saved copy
   const recordField = dropField(t('verify.record'), 'record', { required: true });
   const proofField = dropField(t('verify.proof'), 'proof');
   const { element, verify, stop } = verification(options);
@@ -66,10 +108,10 @@ export function drawVerifier({ ledger, ...options }) {
 
   const fields = [recordField.element, ledger && proofField.element, element];
   const checkForm = form(fields, { label: t('verify.button'), run: () => verdictOf(check, contents) });
-  // Clear the result when the selected files change.
-  checkForm.querySelector('form')?.addEventListener('change', () => {
+  const clearResult = () => {
     stop();
     checkForm.lastElementChild?.replaceChildren();
-  });
-  return [el('p.lead', t('verify.lead')), el('div.verifier', checkForm), ledger && trustPanel(ledger)];
+  };
+  checkForm.querySelector('form')?.addEventListener('change', clearResult);
+  return [el('p.lead', t('verify.lead')), el('div.verifier', checkForm), ledger && trustPanel(ledger, clearResult)];
 }

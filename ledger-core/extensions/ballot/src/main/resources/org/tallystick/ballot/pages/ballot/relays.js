@@ -3,6 +3,7 @@ import { fromHex } from '../../js/client/bytes.js';
 import { connect } from '../../js/client/client.js';
 import { pause, readJson } from '../../js/client/connection.js';
 import { LedgerError, check, checkProven } from '../../js/client/errors.js';
+import { checkpointIn, readCheckpoint } from '../../js/client/genesis.js';
 import { deriveCredential } from './codes.js';
 import { readElection, toCompact } from './election.js';
 
@@ -83,20 +84,21 @@ export class Relays {
   /**
    * Connects to a relay and the other relays that it advertises.
    * @param {string | URL} url which ends with `/relay`
-   * @param {Trust & {chainId?: string}} [trust] without a `chainId`, that relay's word is taken for it. The others must
-   *   then prove from its checkpoint, so that former validators deceive no voter through one of them.
+   * @param {Trust & {chainId?: string}} [trust] without a trust file or a `chainId`, that relay's word is taken for it. The
+   *   others must then prove from its checkpoint, so that former validators deceive no voter through one of them.
    * @param {{connectTo?: typeof connect}} [ways]
    * @throws {LedgerError} UNREACHABLE
    */
   static async around(url, trust = {}, { connectTo = connect } = {}) {
+    const pinned = trust.chainId ?? (trust.trust && readCheckpoint(checkpointIn(trust.trust)).chainId);
     const [chainId, others] = await Promise.all([
-      trust.chainId ?? ask(`${url}/health/ready`, TIMEOUTS).then((health) => health.chainId),
+      pinned ?? ask(`${url}/health/ready`, TIMEOUTS).then((health) => health.chainId),
       ask(`${url}/others`, TIMEOUTS).catch(() => undefined),
     ]);
     if (typeof chainId !== 'string') {
       throw new LedgerError('UNREACHABLE', `${url} names no ledger`);
     }
-    const present = !trust.chainId && others?.checkpoint ? { checkpoint: fromHex(others.checkpoint) } : {};
+    const present = !pinned && others?.checkpoint ? { checkpoint: fromHex(others.checkpoint) } : {};
     return new Relays(
       [url, others?.relays ?? []].flat().map(String),
       { ...trust, chainId },

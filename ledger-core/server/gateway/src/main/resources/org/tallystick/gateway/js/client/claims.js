@@ -64,6 +64,7 @@ import { instantText } from './values.js';
  * @property {ClaimedValue[]} values
  * @property {LogEntry[]} entries
  * @property {{height: number, hash: string}[]} links older blocks from which the attested block descends
+ * @property {{size: number, root: string}[]} histories older histories that the block's history extends
  */
 
 const MAX_CLAIMS = 1_000;
@@ -89,7 +90,7 @@ const SALT_KEY = { kind: 0x62, size: 5 };
 
 /** The domain separation byte for hashing Merkle tree and state trie nodes. */
 const NodeKind = { LEAF: 0, INNER: 1 };
-const ClaimKind = { TRANSACTION: 1, RECEIPT: 2, VALUE: 3, LINK: 5, ENTRY: 6 };
+const ClaimKind = { TRANSACTION: 1, RECEIPT: 2, VALUE: 3, HISTORY: 4, LINK: 5, ENTRY: 6 };
 const OutcomeKind = { SUCCEEDED: 1, REVERTED: 2, FAILED: 3, REVERTED_IN_BATCH: 4, REPEATED: 5, PATH: 6 };
 const PathEnd = { EMPTY_SUBTREE: 0, OWN_LEAF: 1, OTHER_LEAF: 2 };
 
@@ -428,6 +429,47 @@ async function checkEntryClaim(input, block) {
 }
 
 /**
+ * Computes the roots of a list and of its first entries from a consistency proof (RFC 6962, section 2.1.2).
+ * @param {number} oldSize from 1 to `size`
+ * @param {number} size
+ * @param {string[]} path lowest first
+ * @param {string} [oldRoot] given while the old entries are the whole old list, whose root the path omits
+ * @returns {Promise<{older: string, newer: string}>}
+ */
+async function consistentRoots(oldSize, size, path, oldRoot) {
+  if (oldSize === size) {
+    checkProven(path.length === (oldRoot ? 0 : 1), 'a path has the wrong length');
+    const root = oldRoot ?? path[0];
+    return { older: root, newer: root };
+  }
+  const sibling = path.at(-1);
+  checkProven(sibling, 'a path is too short');
+  const below = path.slice(0, -1);
+  const leftSize = largestPowerOfTwoBelow(size);
+  if (oldSize <= leftSize) {
+    const left = await consistentRoots(oldSize, leftSize, below, oldRoot);
+    return { older: left.older, newer: await sha256(NodeKind.INNER, left.newer, sibling) };
+  }
+  const right = await consistentRoots(oldSize - leftSize, size - leftSize, below);
+  return {
+    older: await sha256(NodeKind.INNER, sibling, right.older),
+    newer: await sha256(NodeKind.INNER, sibling, right.newer),
+  };
+}
+
+/**
+ * @param {ByteReader} input
+ * @param {Header} block
+ */
+async function checkHistoryClaim(input, block) {
+  const [size, root, path] = [input.uint(U64), input.hash(), readPath(input)];
+  checkProven(size >= 1 && size <= block.height, `block ${block.height} has no history of ${size} blocks`);
+  const { older, newer } = await consistentRoots(size, block.height, path, root);
+  checkProven(older === root && newer === block.historyRoot, 'the history does not extend the older one');
+  return { size, root };
+}
+
+/**
  * Reads the claims of a proof, and checks each against the roots of a block.
  * @param {ByteReader} input
  * @param {Header} block known to be final
@@ -436,7 +478,7 @@ async function checkEntryClaim(input, block) {
  */
 export async function checkClaims(input, block, attested) {
   /** @type {Claims} */
-  const claims = { transactions: [], receipts: [], values: [], entries: [], links: [] };
+  const claims = { transactions: [], receipts: [], values: [], entries: [], links: [], histories: [] };
   const count = input.uint(U16, MAX_CLAIMS);
   for (let index = 0; index < count; index++) {
     const kind = input.uint(U8);
@@ -446,12 +488,17 @@ export async function checkClaims(input, block, attested) {
       claims.receipts.push(await checkReceiptClaim(input, block));
     } else if (kind === ClaimKind.ENTRY) {
       claims.entries.push(await checkEntryClaim(input, block));
+    } else if (kind === ClaimKind.HISTORY) {
+      claims.histories.push(await checkHistoryClaim(input, block));
     } else if (kind === ClaimKind.LINK) {
       const link = { height: input.uint(U64), hash: input.hash() };
       await checkIncluded(input, link.hash, { index: link.height, size: attested.height, root: attested.historyRoot });
       claims.links.push(link);
     } else {
-      checkProven(kind === ClaimKind.VALUE, 'this client checks claims about transactions, receipts and state');
+      checkProven(
+        kind === ClaimKind.VALUE,
+        'this client checks claims about transactions, receipts, state and history',
+      );
       claims.values.push(await checkValueClaim(input, block));
     }
   }

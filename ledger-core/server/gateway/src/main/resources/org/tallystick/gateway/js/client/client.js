@@ -5,11 +5,11 @@ import { isBuiltInSchema, withKnownLabels } from './built-in.js';
 import { fromHex, fromUtf8, toHex, utf8 } from './bytes.js';
 import { Connection, LOOPBACK_ORIGIN, isForm, queryString, settableClock } from './connection.js';
 import { LedgerError, check, checkProven } from './errors.js';
-import { readGenesis, trustAnchor } from './genesis.js';
+import { readCheckpoint, readGenesis, trustAnchor } from './genesis.js';
 import { requireCrypto } from './keys.js';
 import { bindMethods, copyOptions, deepFreeze, snapshot } from './objects.js';
 import { readSteps } from './orders.js';
-import { fetchProof, followBranch } from './proof-requests.js';
+import { currentTrust, fetchProof, followBranch, verifiedHeight, verifySavedProof } from './proof-requests.js';
 import { basisOf, renewingTrust } from './proofs.js';
 import { BATCH, decodeParts, decodeRecord, provenSchema, revertMessage, rowKey, rowValue } from './records.js';
 import { ResumingStream } from './streams.js';
@@ -18,7 +18,7 @@ import { encodeCall } from './values.js';
 
 /** @import { Caller, QueryParameters } from './connection.js' */
 /** @import { Payment } from './fees.js' */
-/** @import { Genesis } from './genesis.js' */
+/** @import { Genesis, TrustFile } from './genesis.js' */
 /** @import { Key, KeyData } from './keys.js' */
 /** @import { Proof, Trust } from './proofs.js' */
 /** @import { SchemaSource } from './records.js' */
@@ -29,7 +29,8 @@ import { encodeCall } from './values.js';
 
 /**
  * @typedef {object} ConnectOptions
- * @property {string} [chainId] the ledger that you mean; without it it is requested from the gateway, which fails for a hidden ledger
+ * @property {TrustFile} [trust] a member's trust file, which names the ledger and a recent block of it
+ * @property {string} [chainId] the ledger that you mean; without it or `trust` it is requested from the gateway, which fails for a hidden ledger
  * @property {Key | KeyData} [key] to sign in and to make calls
  * @property {readonly (Key | KeyData)[]} [keys] in place of `key`, for an account that needs several signatures
  * @property {string} [account] the account that the keys sign for; by default that of the first key
@@ -38,6 +39,7 @@ import { encodeCall } from './values.js';
  * @property {boolean} [takesGatewayTime] adopts the gateway's clock if a token is rejected for clock skew. The gateway can
  *   then get signatures that are valid much later, so this is for pages that it has served itself.
  * @property {Uint8Array} [checkpoint] as `verifyProof` takes it, for all proofs of this client
+ * @property {boolean} [acceptOneSigner] as `verifyProof` takes it, for files
  * @property {boolean} [requireContinuity] by default, each fetched proof must continue the checkpoint and the earlier
  *   proofs. With true, each also moves the checkpoint; false requires no continuity
  * @property {object} [branch] an empty object; clients that share it accept proofs of one branch only
@@ -155,7 +157,7 @@ async function fetchContracts(connection) {
  * @param {string | URL} url with its path prefix if it has one; in a page it may be relative. Only loopback may use `http`
  * @param {ConnectOptions} [options]
  * @returns {Promise<Client>}
- * @throws {LedgerError} WRONG_CHAIN if the gateway or the checkpoint belongs to another ledger; or that of a request
+ * @throws {LedgerError} WRONG_CHAIN if the gateway, the trust file or the checkpoint belongs to another ledger; or that of a request
  */
 export async function connect(url, options = {}) {
   requireCrypto();
@@ -177,7 +179,8 @@ export async function connect(url, options = {}) {
     chainId: '',
   };
   const connection = new Connection(caller);
-  caller.chainId = options.chainId ?? (await connection.health()).chainId;
+  const trustedId = trust.trust && trust.checkpoint && readCheckpoint(trust.checkpoint).chainId;
+  caller.chainId = options.chainId ?? trustedId ?? (await connection.health()).chainId;
 
   const [{ encoded }, contracts] = await Promise.all([connection.json('/v1/genesis'), fetchContracts(connection)]);
   const genesis = await readGenesis(fromHex(encoded));
@@ -329,7 +332,7 @@ export class Client {
     if (await isBuiltInSchema(contract, shown)) {
       return withKnownLabels(contract, shown);
     }
-    const { value } = await this.#proveValue(`schemas/${contract}`, LEDGER_SPACE, toHex(utf8(`s${contract}`)));
+    const value = provenValue(await this.#prove(`schemas/${contract}`), LEDGER_SPACE, toHex(utf8(`s${contract}`)));
     checkProven(value, `the ledger has no schema of ${contract}`);
     return JSON.parse(fromUtf8(value));
   }
@@ -551,15 +554,37 @@ export class Client {
   }
 
   /**
+   * Proves state that is no older than the blocks that this client has verified or written to.
    * @param {string} path below `/v1/proofs`
-   * @param {string} space
-   * @param {string} key in hexadecimal
+   * @param {QueryParameters} [parameters]
    */
-  async #proveValue(path, space, key) {
-    const proof = await this.#prove(path);
-    const claim = proof.values.find((claimed) => claimed.space === space && claimed.key === key);
-    checkProven(claim, 'the proof belongs to another key');
-    return { ...proof, value: claim.value };
+  async #proveState(path, parameters) {
+    const minHeight = Math.max(verifiedHeight(this), this.#connection.writtenHeight);
+    const proof = await this.#prove(path, parameters);
+    const message = `the gateway proves the state of block ${proof.height}, but this client has seen block ${minHeight}`;
+    check(Number(proof.height) >= minHeight, message, 'STALE_PROOF');
+    return proof;
+  }
+
+  /**
+   * Returns the settings with which `verifyProof` checks files offline. If this client has only a genesis with one
+   * validator, they have the gateway's latest block as the trust file.
+   * @returns {Promise<Trust>}
+   * @throws {LedgerError} as `verifyProof` does
+   */
+  currentTrust() {
+    return currentTrust(this);
+  }
+
+  /**
+   * Verifies a proof file with `currentTrust`. If it rests on the founder of a ledger that has other validators now,
+   * the gateway is asked for its block, and the result `isConfirmed` if that is the same.
+   * @param {Uint8Array} file is not sent
+   * @returns {Promise<Proof & {isConfirmed?: boolean}>}
+   * @throws {LedgerError} as `verifyProof` does
+   */
+  verifyProof(file) {
+    return verifySavedProof(this, file);
   }
 
   /**
@@ -630,19 +655,21 @@ export class Client {
   }
 
   /**
-   * Verifies the value of a table key as of the proof's `time`, which the gateway can choose.
+   * Verifies the value of a table key as of the proof's `time`. The gateway can choose that, but not before a block
+   * that this client has verified, or that the receipt of one of its calls names.
    * @param {string} contract
    * @param {string} tableName
    * @param {unknown} key
    * @returns {Promise<Proof & {value: any}>} `value` is null if the key has none
-   * @throws {LedgerError} as `verifyProof` does
+   * @throws {LedgerError} STALE_PROOF; or as `verifyProof` does
    */
   async proveRow(contract, tableName, key) {
     const wanted = snapshot(key, 'key');
     const keyIn = (/** @type {Schema} */ schema) => rowKey(schema, tableName, wanted);
     const stateKey = keyIn(await this.#schemaThatFits(contract, keyIn));
-    const proof = await this.#proveValue(`state/${contract}/${stateKey}`, contract, stateKey);
-    const valueIn = (/** @type {Schema} */ schema) => proof.value && rowValue(schema, tableName, proof.value);
+    const proof = await this.#proveState(`state/${contract}/${stateKey}`);
+    const value = provenValue(proof, contract, stateKey);
+    const valueIn = (/** @type {Schema} */ schema) => value && rowValue(schema, tableName, value);
     return { ...proof, value: valueIn(await this.#schemaThatFits(contract, valueIn)) };
   }
 
@@ -663,14 +690,25 @@ export class Client {
    * @param {string} log
    * @param {number | string} index
    * @returns {Promise<Proof & {entry: import('./claims.js').LogEntry}>}
-   * @throws {LedgerError} NOT_FOUND, which is not proven; or as `verifyProof` does
+   * @throws {LedgerError} NOT_FOUND, which is not proven; or as `proveRow` does
    */
   async proveEntry(log, index) {
-    const proof = await this.#prove(`entries/${index}`, { log });
+    const proof = await this.#proveState(`entries/${index}`, { log });
     const entry = proof.entries.find((claimed) => claimed.log === log && claimed.index === String(index));
     checkProven(entry, 'the proof belongs to another entry');
     return { ...proof, entry };
   }
+}
+
+/**
+ * @param {Proof} proof
+ * @param {string} space
+ * @param {string} key in hexadecimal
+ */
+function provenValue({ values }, space, key) {
+  const claim = values.find((claimed) => claimed.space === space && claimed.key === key);
+  checkProven(claim, 'the proof belongs to another key');
+  return claim.value;
 }
 
 /**

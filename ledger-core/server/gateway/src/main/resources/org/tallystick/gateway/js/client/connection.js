@@ -183,6 +183,9 @@ export class Connection {
   /** The highest block seen in a call or stream. Nodes below this height do not serve this connection. */
   #height = 0;
 
+  /** The highest block of this connection's transactions. No response lowers it. */
+  writtenHeight = 0;
+
   /**
    * @param {Caller} caller
    * @param {() => void} [onLostBlocks] called when blocks that the caller has seen may be gone
@@ -226,6 +229,15 @@ export class Connection {
    */
   sawBlock(height) {
     this.#height = Math.max(this.#height, Number(height) || 0);
+  }
+
+  /**
+   * Records the height in the receipt of a transaction that this connection has sent.
+   * @param {string | undefined} height
+   */
+  sawReceipt(height) {
+    this.sawBlock(height);
+    this.writtenHeight = Math.max(this.writtenHeight, Number(height) || 0);
   }
 
   /**

@@ -46,6 +46,7 @@ export function safeText(text) {
  * @property {string} [id]
  * @property {SignedTransaction} [transaction]
  * @property {Recovery} [recovery]
+ * @property {string} [signer]
  * @property {boolean} [silent]
  */
 
@@ -82,6 +83,8 @@ export class LedgerError extends Error {
     this.transaction;
     /** @type {Recovery | undefined} for RECOVERY_NOT_ACCEPTED: the recovery that the proof depends on */
     this.recovery;
+    /** @type {string | undefined} for ONE_SIGNER: the name of the only validator of the genesis */
+    this.signer;
     /** @type {boolean | undefined} whether a stream has ended because no bytes arrived in time */
     this.silent;
   }

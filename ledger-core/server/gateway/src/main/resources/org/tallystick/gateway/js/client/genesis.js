@@ -1,6 +1,21 @@
-// Decodes trust anchors: a genesis or a checkpoint, each with its epoch's configuration.
-import { ByteReader, HASH_SIZE, U16, U32, U64, U8, ZERO_HASH, fromUtf8, join, sha256, tag, uint } from './bytes.js';
-import { check, safeText } from './errors.js';
+// Decodes trust anchors: a genesis, a checkpoint or a trust file, each with its epoch's configuration.
+import {
+  ByteReader,
+  HASH_SIZE,
+  U16,
+  U32,
+  U64,
+  U8,
+  ZERO_HASH,
+  fromHex,
+  fromUtf8,
+  join,
+  sha256,
+  tag,
+  toHex,
+  uint,
+} from './bytes.js';
+import { LedgerError, check, safeText } from './errors.js';
 import { instantText } from './values.js';
 
 /** @typedef {{name: string, key: string, node: string}} Validator `key` signs votes, `node` identifies its node */
@@ -42,6 +57,12 @@ import { instantText } from './values.js';
 /**
  * A final block and the configuration of its epoch, which a verifier trusts in place of the genesis.
  * @typedef {{chainId: string, height: number, block: string, config: Config, trust?: TrustingPeriod}} Checkpoint
+ */
+
+/**
+ * A node's `trust.json`: its text, its bytes, or the parsed JSON. Only the checkpoint is read. That names the chain id,
+ * which is the hash of the genesis, so the genesis may come from any source.
+ * @typedef {string | Uint8Array | {checkpoint: string}} TrustFile
  */
 
 /**
@@ -289,6 +310,43 @@ export function writeCheckpoint({ chainId, height, block, config, trust }) {
 }
 
 /**
+ * Returns the encoded checkpoint of a trust file.
+ * @param {TrustFile} file
+ * @returns {Uint8Array}
+ * @throws {LedgerError} MALFORMED, also for a genesis file
+ */
+export function checkpointIn(file) {
+  try {
+    const content = ArrayBuffer.isView(file) ? fromUtf8(file) : file;
+    const { checkpoint } = typeof content === 'string' ? JSON.parse(content) : content;
+    check(checkpoint, 'it has no checkpoint');
+    const bytes = fromHex(checkpoint);
+    readCheckpoint(bytes);
+    return bytes;
+  } catch (cause) {
+    // A parser's message quotes the file, which may be a key that was chosen by mistake.
+    const detail = cause instanceof LedgerError ? cause.message : 'it is no JSON object';
+    throw new LedgerError('MALFORMED', `expected the content of a node's trust.json, but ${detail}`);
+  }
+}
+
+/**
+ * Returns the later of a checkpoint and that of a trust file; undefined without either.
+ * @param {{checkpoint?: Uint8Array, trust?: TrustFile}} settings
+ * @returns {Uint8Array | undefined}
+ * @throws {LedgerError} MALFORMED; WRONG_CHAIN if the two belong to different ledgers
+ */
+export function checkpointOf({ checkpoint, trust }) {
+  const ofFile = trust === undefined ? undefined : checkpointIn(trust);
+  if (!checkpoint || !ofFile) {
+    return checkpoint ?? ofFile;
+  }
+  const [given, filed] = [checkpoint, ofFile].map(readCheckpoint);
+  check(given.chainId === filed.chainId, 'the checkpoint and the trust file belong to two ledgers', 'WRONG_CHAIN');
+  return given.height > filed.height ? checkpoint : ofFile;
+}
+
+/**
  * Returns the trust anchor: the checkpoint if there is one, otherwise the genesis.
  * @param {Genesis} genesis
  * @param {Uint8Array} [checkpoint]
@@ -307,6 +365,15 @@ export function trustAnchor({ chainId, config, time, trustingPeriodMs }, checkpo
   const since = anchor.trust?.since ?? (anchor.height === 0 ? Date.parse(time) : undefined);
   check(since !== undefined, 'the checkpoint does not state the time of its block, which a trusting period needs');
   return { ...anchor, trust: trustingPeriod(since, period) };
+}
+
+/**
+ * Whether a file starts as a checkpoint does.
+ * @param {Uint8Array} file
+ */
+export function isCheckpoint(file) {
+  const mark = checkpointMark();
+  return toHex(file.subarray(0, mark.length)) === toHex(mark);
 }
 
 function checkpointMark() {

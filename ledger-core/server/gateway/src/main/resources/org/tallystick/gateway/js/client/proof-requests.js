@@ -1,17 +1,21 @@
 // Fetches proofs from a gateway, and keeps a client on one branch of the ledger.
-import { U16, U32 } from './bytes.js';
+import { toHex } from './bytes.js';
 import { queryString } from './connection.js';
 import { checkProven } from './errors.js';
-import { readConfig, trustAnchor } from './genesis.js';
-import { basisOf, openProof, verifyProof } from './proofs.js';
+import { checkpointOf, trustAnchor } from './genesis.js';
+import { basisOf, forFetchedProof, outlineOf, verifyProof } from './proofs.js';
 
 /** @import { Client } from './client.js' */
+/** @import { LedgerError } from './errors.js' */
 /** @import { Proof, Trust } from './proofs.js' */
 
 /**
  * The highest block of the proofs fetched so far. It is separate from the checkpoint, whose renewal would invalidate
  * proven schemas and saved files.
- * @typedef {{highest?: {height: number, hash: string}}} Branch
+ * @typedef {object} Branch
+ * @property {{height: number, hash: string}} [highest]
+ * @property {string} [start] the hash of the checkpoint's block from which `highest` descends
+ * @property {number} [verifiedHeight] of any fetched proof, also one that need not continue `highest`
  */
 
 /** @type {WeakMap<Client, {branch: Branch, basis: string}>} */
@@ -20,14 +24,22 @@ const branches = new WeakMap();
 /** @type {WeakMap<Client, Promise<Proof>>} the last proof that each client has queued */
 const queuedProofs = new WeakMap();
 
+/** @param {Client} client */
+function anchorOf({ genesis, trust }) {
+  return trustAnchor(genesis, checkpointOf(trust));
+}
+
 /**
  * Makes a client follow a branch. An empty one starts at the client's checkpoint.
  * @param {Client} client
  * @param {Branch} branch
  */
 export function followBranch(client, branch) {
-  const { height, block } = trustAnchor(client.genesis, client.trust.checkpoint);
-  branch.highest ??= height > 0 ? { height, hash: block } : undefined;
+  const { height, block } = anchorOf(client);
+  if (!branch.highest && height > 0) {
+    branch.highest = { height, hash: block };
+    branch.start = block;
+  }
   branches.set(client, { branch, basis: basisOf(client.trust) });
   return branch;
 }
@@ -42,6 +54,14 @@ function branchOf(client) {
 }
 
 /**
+ * Returns the height of the highest block that a client has verified or was given.
+ * @param {Client} client
+ */
+export function verifiedHeight(client) {
+  return Math.max(anchorOf(client).height, branchOf(client).verifiedHeight ?? 0);
+}
+
+/**
  * Renews a client's checkpoint, and keeps its highest block, since a gateway can cause a renewal.
  * @param {Client} client
  * @param {Uint8Array} checkpoint
@@ -53,30 +73,15 @@ function renewOnBranch(client, checkpoint) {
 }
 
 /**
- * Returns the epochs in which a proof's steps claim to start and end; 0 if there is no step.
- * @param {Uint8Array} file
- */
-async function epochsOf(file) {
-  const input = await openProof(file);
-  const steps = input.uint(U16);
-  if (steps === 0) {
-    return { first: 0, last: 0 };
-  }
-  input.bytes(U16); // header
-  input.bytes(U32); // certificate
-  const first = readConfig(input).epoch - 1;
-  return { first, last: first + steps };
-}
-
-/**
  * If a proof starts after the trusted epoch, renews the client's checkpoint with epoch proofs up to the proof's end.
  * @param {Client} client
  * @param {Uint8Array} file
  */
 async function closeGap(client, file) {
-  const trustedEpoch = () => trustAnchor(client.genesis, client.trust.checkpoint).config.epoch;
-  const { first, last } = await epochsOf(file).catch(() => ({ first: 0, last: 0 })); // `verifyProof` reports why
-  const target = first > trustedEpoch() ? last : 0;
+  const trustedEpoch = () => anchorOf(client).config.epoch;
+  const { epochs } = await outlineOf(file).catch(() => ({ epochs: [] })); // `verifyProof` reports why
+  const first = (epochs[0] ?? 1) - 1;
+  const target = first > trustedEpoch() ? first + epochs.length : 0;
   for (let epoch = trustedEpoch(); epoch < target; epoch = trustedEpoch()) {
     const basis = basisOf(client.trust);
     const proof = await attemptProof(client, 'epochs', {});
@@ -98,7 +103,7 @@ async function closeGap(client, file) {
  * @param {boolean} followsBranch
  */
 function download(client, path, parameters, followsBranch) {
-  const { config, height } = trustAnchor(client.genesis, client.trust.checkpoint);
+  const { config, height } = anchorOf(client);
   const link = followsBranch ? branchOf(client).highest?.height : client.trust.requireContinuity && height;
   const query = queryString({ ...parameters, since: config.epoch || undefined, link: link || undefined });
   return client.bytes(`/v1/proofs/${path}${query === '?' ? '' : query}`);
@@ -131,10 +136,11 @@ function extendBranch(client, proof, requestedLink) {
  * @param {Client} client
  * @param {string} path below `/v1/proofs`
  * @param {Parameters<typeof queryString>[0]} parameters
+ * @param {boolean} [needsLink] by default all but epoch proofs, which may end below the highest block
  * @returns {Promise<Proof | undefined>} undefined if the request is outdated, and must be repeated
  */
-async function attemptProof(client, path, parameters) {
-  const followsBranch = client.trust.requireContinuity === undefined && path !== 'epochs';
+async function attemptProof(client, path, parameters, needsLink = path !== 'epochs') {
+  const followsBranch = client.trust.requireContinuity === undefined && needsLink;
   const basis = basisOf(client.trust);
   const requestedLink = branchOf(client).highest?.height;
   const file = await download(client, path, parameters, followsBranch);
@@ -146,16 +152,17 @@ async function attemptProof(client, path, parameters) {
   }
   /** @type {Uint8Array[]} applied only once the proof is known to be on the branch */
   const renewals = [];
-  const { checkpoint, acceptRecoveries, authorities, trustingPeriodMs, requireContinuity, now } = client.trust;
-  /** @type {Trust} */
-  const trust = { checkpoint, acceptRecoveries, authorities, trustingPeriodMs, requireContinuity, now };
+  const trust = forFetchedProof(client.trust);
   trust.renew = (next) => renewals.push(next);
   const proof = await verifyProof(client.genesis, file, trust);
   if (basis !== basisOf(client.trust) || (followsBranch && !extendBranch(client, proof, requestedLink))) {
     return undefined;
   }
+  const branch = branchOf(client);
+  const isLinked = proof.isLinked || (followsBranch && branch.start === anchorOf(client).block);
+  branch.verifiedHeight = Math.max(verifiedHeight(client), proof.attested.height);
   renewals.forEach((next) => renewOnBranch(client, next));
-  return proof;
+  return { ...proof, isLinked };
 }
 
 /**
@@ -163,16 +170,57 @@ async function attemptProof(client, path, parameters) {
  * @param {Client} client
  * @param {string} path below `/v1/proofs`
  * @param {Parameters<typeof queryString>[0]} parameters
+ * @param {boolean} [needsLink] as `attemptProof` takes it
  * @returns {Promise<Proof>}
  */
-export async function fetchProof(client, path, parameters) {
-  const concurrent = !client.trust.requireContinuity && (await attemptProof(client, path, parameters));
+export async function fetchProof(client, path, parameters, needsLink) {
+  const concurrent = !client.trust.requireContinuity && (await attemptProof(client, path, parameters, needsLink));
   if (concurrent) {
     return concurrent;
   }
   /** @returns {Promise<Proof>} */
-  const repeat = async () => (await attemptProof(client, path, parameters)) ?? repeat();
+  const repeat = async () => (await attemptProof(client, path, parameters, needsLink)) ?? repeat();
   const queued = queuedProofs.get(client)?.then(repeat, repeat) ?? repeat();
   queuedProofs.set(client, queued);
   return queued;
+}
+
+/**
+ * Returns the trust settings for saved files. A genesis with one validator is completed with the gateway's latest block.
+ * @param {Client} client
+ * @returns {Promise<Trust>}
+ */
+export async function currentTrust(client) {
+  const { genesis, trust } = client;
+  const settings = { ...trust, requireContinuity: false, renew: undefined };
+  if (!checkpointOf(trust) && genesis.config.validators.length === 1) {
+    const { checkpoint } = await fetchProof(client, 'epochs', {}, true);
+    return { ...settings, trust: { checkpoint: toHex(checkpoint) } };
+  }
+  // A saved file cannot have a link to a later checkpoint, and so must not move one that requires it.
+  return trust.requireContinuity ? settings : trust;
+}
+
+/**
+ * Verifies a saved file. One that rests on the founder alone counts if the client's branch has its attested block.
+ * @param {Client} client
+ * @param {Uint8Array} file
+ * @returns {Promise<Proof & {isConfirmed?: boolean}>}
+ */
+export async function verifySavedProof(client, file) {
+  const trust = await currentTrust(client);
+  try {
+    return await verifyProof(client.genesis, file, trust);
+  } catch (error) {
+    if (/** @type {LedgerError} */ (error).reason !== 'ONE_SIGNER') {
+      throw error;
+    }
+    const proof = await verifyProof(client.genesis, file, { ...trust, acceptOneSigner: true, renew: undefined });
+    const minHeight = verifiedHeight(client);
+    const block = await client.proveBlock(proof.attested.height).catch(() => undefined);
+    if (block?.hash !== proof.attested.hash || block.attested.height < minHeight) {
+      throw error;
+    }
+    return { ...proof, isConfirmed: true };
+  }
 }

@@ -5,7 +5,15 @@ import { checkClaims, checkIncluded } from './claims.js';
 import { isSameBytes } from './der.js';
 import { LedgerError, check, checkProven } from './errors.js';
 import { checkCertificate, checkRecovery, isRecovery, readHeader } from './finality.js';
-import { configHash, readConfig, trustAnchor, writeCheckpoint } from './genesis.js';
+import {
+  checkpointIn,
+  checkpointOf,
+  configHash,
+  readCheckpoint,
+  readConfig,
+  trustAnchor,
+  writeCheckpoint,
+} from './genesis.js';
 import { instantText } from './values.js';
 import { readPem } from './x509.js';
 
@@ -13,12 +21,15 @@ import { readPem } from './x509.js';
 /** @import { Client } from './client.js' */
 /** @import { Claims } from './claims.js' */
 /** @import { Header, Recovery } from './finality.js' */
-/** @import { Checkpoint, Config, Genesis } from './genesis.js' */
+/** @import { Checkpoint, Config, Genesis, TrustFile } from './genesis.js' */
 
 /**
  * A verifier's trust settings, in addition to the genesis.
  * @typedef {object} Trust
- * @property {Uint8Array} [checkpoint] trusted in place of the genesis; no key of an earlier epoch counts then
+ * @property {TrustFile} [trust] a member's trust file. A proof from before its checkpoint's epoch is verified from the genesis
+ * @property {Uint8Array} [checkpoint] trusted in place of the genesis; without `trust`, no key of an earlier epoch counts then
+ * @property {boolean} [acceptOneSigner] accepts a proof that rests on the single validator of the genesis, who can sign any
+ *   history, even after the ledger has gained other validators
  * @property {readonly string[]} [acceptRecoveries] ids of the recoveries to follow, as the present governors confirm them
  * @property {string} [authorities] the root certificates of the time-stamping authorities to trust, in PEM
  * @property {boolean} [requireContinuity] true rejects a proof that is not linked to the checkpoint's block, and renews after each
@@ -37,6 +48,9 @@ import { readPem } from './x509.js';
  * @property {string} historyRoot over the blocks before it
  * @property {{height: number, hash: string}} attested the block that the validators signed: that one, or a descendant
  * @property {string[]} signers the names of the validators that signed for it, or for a later block
+ * @property {string} [soleSigner] present if one validator has signed alone; show it to the user
+ * @property {boolean} isLinked whether its chain is shown to contain the trusted checkpoint's block. Otherwise it may be on
+ *   another branch, and does not show that anything is unchanged
  * @property {number} validators how many validators their epoch has
  * @property {Recovery[]} recoveries those that the proof depends on; show them to the user
  * @property {Uint8Array} checkpoint the newest that is now trusted; keep it for the next proof
@@ -136,7 +150,7 @@ async function checkAncestor(input, attested, trusted) {
  * @param {Uint8Array} file
  * @returns {Promise<ByteReader>} for the fields between them
  */
-export async function openProof(file) {
+async function openProof(file) {
   const content = file.subarray(0, -HASH_SIZE);
   const checksum = toHex(file.subarray(-HASH_SIZE));
   checkProven((await sha256(content)) === checksum, 'the file is corrupt');
@@ -191,7 +205,7 @@ async function checkProof(trusted, file, { now, requireContinuity }) {
   const claims = await checkClaims(input, subject, attested);
   checkProven(input.isAtEnd, 'trailing bytes after the proof');
   claims.links.forEach(({ height, hash }) => checkAgainstTrusted(trusted, height, hash));
-  const isLinked = [attested, subject, ...claims.links].some(({ height }) => height === trusted.height);
+  const isLinked = [attested, subject, ...claims.links].some(({ hash }) => hash === trusted.block);
   checkProven(!requireContinuity || isLinked || trusted.height === 0, `it has no link to block ${trusted.height}`);
 
   const trust = renewedTrust(trusted, attested, now);
@@ -203,6 +217,8 @@ async function checkProof(trusted, file, { now, requireContinuity }) {
     historyRoot: subject.historyRoot,
     attested: { height: attested.height, hash: attested.hash },
     signers,
+    ...(signers.length === 1 && { soleSigner: signers[0] }),
+    isLinked,
     validators: config.validators.length,
     recoveries,
     checkpoint: writeCheckpoint(reached.height > trusted.height ? reached : trusted),
@@ -236,23 +252,60 @@ function isSameCheckpoint(first, second) {
   return first && second ? isSameBytes(first, second) : first === second;
 }
 
+/** @param {Error} cause */
+function badProof(cause) {
+  return Promise.reject(new LedgerError('BAD_PROOF', cause.message, { cause }));
+}
+
 /**
- * Verifies a proof file across all validator and governor changes, including its anchor, if any.
- * @param {Genesis} genesis from `readGenesis`
- * @param {Uint8Array} file
- * @param {Trust} [trust]
- * @returns {Promise<Proof>}
- * @throws {LedgerError} BAD_PROOF; RECOVERY_NOT_ACCEPTED, with the `recovery`; TRUST_EXPIRED; UNSUPPORTED; MALFORMED `trust`
+ * Returns what a proof claims about its epochs, without verifying it.
+ * @param {Uint8Array} file without an anchor
+ * @returns {Promise<{epochs: number[], attested: Header}>} `epochs` has the epoch that each step leads to
  */
-export async function verifyProof(genesis, file, trust = {}) {
-  const { checkpoint, acceptRecoveries = [], authorities, trustingPeriodMs, renew, now = Date.now } = trust;
-  check(genesis.engine === 'bft', `this client checks proofs of the engine bft, not ${genesis.engine}`, 'UNSUPPORTED');
-  const witnesses = { authorities: authorities ? readPem(authorities) : [], now: now() };
-  const trusted = trustAnchor(genesis, checkpoint, trustingPeriodMs);
-  checkNotExpired(trusted, witnesses.now);
-  const proof = await checkWithAnchor(trusted, file, witnesses, trust.requireContinuity).catch((cause) => {
-    throw new LedgerError('BAD_PROOF', cause.message, { cause });
-  });
+export async function outlineOf(file) {
+  const input = await openProof(file);
+  const readStep = () => {
+    input.bytes(U16); // header
+    input.bytes(U32); // certificate
+    return readConfig(input).epoch;
+  };
+  return { epochs: input.list(U16, readStep, MAX_EPOCH_CHANGES), attested: await readHeader(input.bytes(U16)) };
+}
+
+/**
+ * Returns the attested block of a proof that reaches neither the trusted configuration nor a later one.
+ * @param {Checkpoint} trusted
+ * @param {Uint8Array} file
+ * @returns {Promise<Header | undefined>}
+ */
+async function blockBeforeTrustedEpoch({ config }, file) {
+  const { epochs, attested } = await outlineOf(splitAnchor(file).proof);
+  const isBefore = config.epoch > 0 && epochs.every((epoch) => epoch <= config.epoch);
+  return isBefore && attested.configHash !== (await configHash(config)) ? attested : undefined;
+}
+
+/**
+ * @param {Checkpoint} start
+ * @param {string} advice
+ * @throws {LedgerError} ONE_SIGNER if the start is a genesis with a single validator
+ */
+function checkSeveralSigners({ block, config: { validators } }, advice) {
+  if (block === ZERO_HASH && validators.length === 1) {
+    const signer = validators[0].name;
+    const message = `the proof rests on ${signer} alone, the only validator of the genesis, ${advice}`;
+    throw new LedgerError('ONE_SIGNER', `${message}, or pass { acceptOneSigner: true }`, { signer });
+  }
+}
+
+/**
+ * @param {Checkpoint} start
+ * @param {Uint8Array} file
+ * @param {Trust & {time: number}} settings
+ */
+async function verifyFrom(start, file, { acceptRecoveries = [], authorities, requireContinuity, time }) {
+  const witnesses = { authorities: authorities ? readPem(authorities) : [], now: time };
+  checkNotExpired(start, time);
+  const proof = await checkWithAnchor(start, file, witnesses, requireContinuity).catch(badProof);
   const recovery = proof.recoveries.find(({ id }) => !acceptRecoveries.includes(id));
   if (recovery) {
     const message =
@@ -260,8 +313,83 @@ export async function verifyProof(genesis, file, trust = {}) {
       'accept it only if the present governors confirm its id';
     throw new LedgerError('RECOVERY_NOT_ACCEPTED', message, { recovery });
   }
-  const isHalfOver = trusted.trust && witnesses.now >= trusted.trust.since + trusted.trust.periodMs / 2;
-  if ((isHalfOver || trust.requireContinuity) && isSameCheckpoint(trust.checkpoint, checkpoint)) {
+  return proof;
+}
+
+/** @param {Config} config */
+function describeValidators({ validators, powers }) {
+  return JSON.stringify([validators, powers]);
+}
+
+/**
+ * Verifies a proof from before the trusted epoch.
+ * @param {{first: Checkpoint, trusted: Checkpoint, attested: Header}} blocks `first` is the anchor of the genesis
+ * @param {Uint8Array} file
+ * @param {Parameters<typeof verifyFrom>[2]} settings
+ * @returns {Promise<Proof>}
+ */
+async function verifyFromGenesis({ first, trusted, attested }, file, settings) {
+  checkAgainstTrusted(trusted, attested.height, attested.hash);
+  const isKnown = attested.hash === trusted.block;
+  // A known block needs no signer to be honest still, so the genesis need not be recent.
+  const proof = await verifyFrom(isKnown ? { ...first, trust: undefined } : first, file, settings);
+  if (!isKnown) {
+    const { config } = readCheckpoint(proof.checkpoint);
+    checkProven(
+      attested.height < trusted.height && config.epoch < trusted.config.epoch,
+      `block ${attested.height} does not lead to the trusted block ${trusted.height}; ` +
+        'former validators have signed another history',
+    );
+    checkProven(!settings.requireContinuity, `it has no link to block ${trusted.height}`);
+    if (!settings.acceptOneSigner && describeValidators(config) !== describeValidators(trusted.config)) {
+      checkSeveralSigners(first, 'and the ledger has other validators now; request a new proof');
+    }
+  }
+  return { ...proof, isLinked: isKnown, checkpoint: writeCheckpoint(trusted) };
+}
+
+/**
+ * A proof of history is consistent with itself on any branch. Only a link ties it to what the verifier has seen.
+ * @param {Proof} proof
+ * @param {Checkpoint} trusted
+ */
+function checkLinkedHistory({ histories, isLinked }, { height }) {
+  check(
+    histories.length === 0 || isLinked || height === 0,
+    `the proof does not show that the history is unchanged since the trusted block; request the history of height ${height}`,
+    'NOT_LINKED',
+  );
+}
+
+/**
+ * Verifies a proof file across all validator and governor changes, including its anchor, if any. Needs no network.
+ * @param {Genesis} genesis from `readGenesis`. With a trust file or a checkpoint, it may come from any source
+ * @param {Uint8Array} file
+ * @param {Trust} [trust]
+ * @returns {Promise<Proof>}
+ * @throws {LedgerError} BAD_PROOF; ONE_SIGNER, with the `signer`; NOT_LINKED; RECOVERY_NOT_ACCEPTED, with the `recovery`;
+ *   TRUST_EXPIRED; UNSUPPORTED; WRONG_CHAIN or MALFORMED `trust`
+ */
+export async function verifyProof(genesis, file, trust = {}) {
+  const { acceptRecoveries, acceptOneSigner, authorities, requireContinuity, trustingPeriodMs, renew } = trust;
+  check(genesis.engine === 'bft', `this client checks proofs of the engine bft, not ${genesis.engine}`, 'UNSUPPORTED');
+  const { now = Date.now } = trust;
+  const settings = { acceptRecoveries, acceptOneSigner, authorities, requireContinuity, time: now() };
+  const checkpoint = checkpointOf(trust);
+  const trusted = trustAnchor(genesis, checkpoint, trustingPeriodMs);
+  const hasTrustFile = trust.trust !== undefined;
+  const attested = hasTrustFile && (await blockBeforeTrustedEpoch(trusted, file).catch(badProof));
+  const first = trustAnchor(genesis, undefined, trustingPeriodMs);
+  const proof = attested
+    ? await verifyFromGenesis({ first, trusted, attested }, file, settings)
+    : await verifyFrom(trusted, file, settings);
+  checkLinkedHistory(proof, trusted);
+  if (!acceptOneSigner && (hasTrustFile || !checkpoint)) {
+    const advice = "which does not show whether the ledger has gained others; pass a member's trust file as { trust }";
+    checkSeveralSigners(trusted, advice);
+  }
+  const isHalfOver = trusted.trust && settings.time >= trusted.trust.since + trusted.trust.periodMs / 2;
+  if ((isHalfOver || requireContinuity) && isSameCheckpoint(checkpointOf(trust), checkpoint)) {
     // Not earlier, as renewal drops the epochs that attest older proof files.
     renew?.(proof.checkpoint);
   }
@@ -273,8 +401,9 @@ export async function verifyProof(genesis, file, trust = {}) {
  * @param {Trust} trust
  * @returns {string}
  */
-export function basisOf({ checkpoint, acceptRecoveries = [] }) {
-  return JSON.stringify([checkpoint && toHex(checkpoint), acceptRecoveries]);
+export function basisOf(trust) {
+  const checkpoint = checkpointOf(trust);
+  return JSON.stringify([checkpoint && toHex(checkpoint), trust.acceptRecoveries ?? []]);
 }
 
 /**
@@ -283,23 +412,44 @@ export function basisOf({ checkpoint, acceptRecoveries = [] }) {
  * @returns {Trust}
  */
 export function renewingTrust(options) {
-  const { checkpoint, acceptRecoveries = [], authorities, trustingPeriodMs, now } = options;
+  const { acceptRecoveries = [], acceptOneSigner, authorities, trustingPeriodMs, requireContinuity, now } = options;
   /** @type {Trust} */
-  const trust = { checkpoint, acceptRecoveries: [...acceptRecoveries], authorities, trustingPeriodMs, now };
-  trust.requireContinuity = options.requireContinuity;
-  trust.renew = (next) => {
-    trust.checkpoint = next;
+  const trust = {
+    trust: options.trust === undefined ? undefined : { checkpoint: toHex(checkpointIn(options.trust)) },
+    checkpoint: checkpointOf(options),
+    acceptRecoveries: [...acceptRecoveries],
+    acceptOneSigner,
+    authorities,
+    trustingPeriodMs,
+    requireContinuity,
+    now,
+    renew: (next) => {
+      trust.checkpoint = next;
+    },
   };
   return trust;
 }
 
 /**
- * The trust settings for a saved file, which cannot have a link to a later checkpoint and so must not move it.
+ * The trust settings for a proof that the caller has just requested from its gateway; never for a third party's file.
+ * Such a proof must reach the checkpoint's epoch. Without a checkpoint, the gateway selects the branch.
  * @param {Trust} trust
  * @returns {Trust}
  */
-function forSavedFile(trust) {
-  return trust?.requireContinuity ? { ...trust, requireContinuity: false, renew: undefined } : trust;
+export function forFetchedProof(trust) {
+  const { acceptRecoveries, authorities, trustingPeriodMs, requireContinuity, renew, now } = trust;
+  return {
+    get checkpoint() {
+      return checkpointOf(trust);
+    },
+    acceptOneSigner: true,
+    acceptRecoveries,
+    authorities,
+    trustingPeriodMs,
+    requireContinuity,
+    renew,
+    now,
+  };
 }
 
 /**
@@ -313,11 +463,11 @@ function forSavedFile(trust) {
  */
 export async function addAnchor(client, file, { above = 0 } = {}) {
   const { proof, anchor: kept } = splitAnchor(file);
-  const { height } = await verifyProof(client.genesis, proof, forSavedFile(client.trust));
+  const { height } = await client.verifyProof(proof);
   const keptSize = kept ? historyIn(kept).size : 0;
   const renewed = keptSize > Number(above) ? kept : null;
   const fetched = await client.bytes(`/v1/proofs/anchors/${height}?above=${renewed ? keptSize - 1 : Number(above)}`);
-  const anchored = await verifyProof(client.genesis, join(proof, fetched), forSavedFile(client.trust));
+  const anchored = await client.verifyProof(join(proof, fetched));
   const { anchor } = splitAnchor(anchored.file);
   checkProven(anchor, 'the gateway has sent no anchor');
   check(!renewed || keepsAllOf(anchor, renewed), 'this ledger lacks the anchor that the file has', 'OTHER_ANCHOR');

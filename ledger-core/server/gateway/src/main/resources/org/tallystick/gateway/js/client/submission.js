@@ -242,7 +242,7 @@ async function sendOnce(connection, { id, body, signatures, sponsorSignatures })
     signatures,
     sponsorSignatures,
   });
-  connection.sawBlock(receipt?.height);
+  connection.sawReceipt(receipt?.height);
   if (status === 'SUCCEEDED' || status === 'REPEATED') {
     return { id, status, receipt };
   }

@@ -153,9 +153,13 @@ export function commandLine(command) {
  * @returns {HTMLElement}
  */
 export function problem(error) {
-  const { reason, status, message, receipt, revert, recovery, id } = error;
+  const { reason, status, message, receipt, revert, recovery, signer, id } = error;
   if (reason === 'RECOVERY_NOT_ACCEPTED' && recovery) {
     return recoveryQuestion(recovery);
+  }
+  if (reason === 'ONE_SIGNER' && signer) {
+    const names = { signer: quotedNames([signer]) };
+    return note('bad', el('strong', t('proof.notProven')), el('p', phrase('proof.onlyFounder', names)));
   }
   if (!reason) {
     console.error(error);

@@ -132,9 +132,13 @@ export const EN = {
   'problem.NO_STATEMENT': 'This ledger is not public. Sign in with your key.',
   'problem.BAD_KEY': 'This file is not a key that can be used here.',
   'problem.BAD_PROOF': 'The proof is invalid. Do not trust what this node shows.',
-  'problem.BAD_CHECKPOINT': 'This file is not the checkpoint that you mean. Nothing has changed.',
-  'problem.TRUST_EXPIRED': 'What this browser trusts is too old. Use a recent checkpoint, at the foot of this page.',
+  'problem.BAD_CHECKPOINT': 'This is not the trust file or checkpoint that you mean. Nothing has changed.',
+  'problem.TRUST_EXPIRED': 'What this browser trusts is too old. Use a recent trust file, at the foot of this page.',
   'problem.BAD_PROOF_FILE': 'This file proves nothing about this ledger.',
+  'problem.NOT_LINKED':
+    'Not proven: this proof of history is not linked to a checkpoint that you trust. Use the trust file for ' +
+    'whose block it was made, or ask for a new proof.',
+  'problem.STALE_PROOF': 'This node proves an older state than this page has seen. Do not rely on it.',
   'problem.OTHER_ANCHOR': 'This ledger does not have the anchor of your file. Keep the file.',
   'problem.BAD_AUTHORITY': 'This file has no certificate in PEM format.',
   'problem.NOT_ANCHORED_YET': 'No witness has anchored this block yet. Try again after the next anchor.',
@@ -183,6 +187,15 @@ export const EN = {
     'This holds for the ledger whose id is at the foot of this page. Compare that id with one from another member.',
   'proof.restsOnGenesis': 'It trusts the first validators, also if they have left.',
   'proof.restsOnCheckpoint': 'It starts from your checkpoint.',
+  'proof.soleSigner': '{signer} signed alone, and could sign another history too.',
+  'proof.linked': 'It is linked to your checkpoint: the history up to block {height} is unchanged.',
+  'proof.notLinked': 'It is not linked to your checkpoint of block {height}, so it may be of another history.',
+  'proof.noCheckpoint': 'It is not linked to a checkpoint, so it may be of another history than the one you know.',
+  'proof.confirmed': 'The present validators confirm that this block is in their history.',
+  'proof.notProven': 'Not proven: this rests on one signer',
+  'proof.onlyFounder':
+    'This file rests on the key of {signer} alone. The ledger has other validators now, and they have not ' +
+    'confirmed it. Ask for a new proof.',
   'proof.download': 'Download the proof',
   'proof.fileTitle': 'Check a proof file',
   'proof.fileHint': 'Your browser checks a proof that you have kept. The file is not sent.',
@@ -653,13 +666,20 @@ export const EN = {
   'trust.genesisHint': 'Validators that have left still have their keys. Together they can forge a proof.',
   'trust.fromCheckpoint': 'Proofs start from a checkpoint',
   'trust.checkpointHint': 'Keys of earlier epochs no longer count in this browser.',
+  'trust.fileHint': 'It is from your trust file. A proof from an earlier epoch starts from the first block.',
   'trust.until': 'Trusted until',
   'trust.forgetCheckpoint': 'Remove the checkpoint',
-  'trust.newCheckpoint': 'Use a recent checkpoint',
-  'trust.askCheckpoint': 'Ask a member that you trust for the file and its id, never the sender of a proof.',
-  'trust.checkpointFile': 'Checkpoint file',
-  'trust.checkpointId': 'Id of the checkpoint',
-  'trust.useCheckpoint': 'Use the checkpoint',
+  'trust.newCheckpoint': 'Use a recent trust file',
+  'trust.askCheckpoint':
+    'Ask a member that you trust for trust.json, never the sender of a proof. A checkpoint file also needs ' +
+    'its id.',
+  'trust.checkpointFile': 'Trust file or checkpoint',
+  'trust.checkpointId': 'Id of the checkpoint (optional for a trust file)',
+  'trust.useCheckpoint': 'Use the file',
+  'trust.notContinued':
+    'This node does not prove that it continues this trust file. The file may be false, or the node may have ' +
+    'another history.',
+  'trust.useAnyway': 'I have it from a member: use it',
   'trust.acceptedRecoveries': 'Recoveries that you accepted',
   'trust.forgetRecoveries': 'Withdraw your acceptance',
   'trust.authorities': 'Time-stamping authorities that you trust',

@@ -133,10 +133,14 @@ export const NL = {
   'problem.NO_STATEMENT': 'Dit grootboek is niet openbaar. Log in met uw sleutel.',
   'problem.BAD_KEY': 'Dit bestand is geen sleutel die hier werkt.',
   'problem.BAD_PROOF': 'Het bewijs klopt niet. Vertrouw niet wat deze node toont.',
-  'problem.BAD_CHECKPOINT': 'Dit bestand is niet het controlepunt dat u bedoelt. Er is niets gewijzigd.',
+  'problem.BAD_CHECKPOINT': 'Dit is niet het vertrouwensbestand of controlepunt dat u bedoelt. Er is niets gewijzigd.',
   'problem.TRUST_EXPIRED':
-    'Wat deze browser vertrouwt, is te oud. Gebruik een recent controlepunt, onderaan deze pagina.',
+    'Wat deze browser vertrouwt, is te oud. Gebruik een recent vertrouwensbestand, onderaan deze pagina.',
   'problem.BAD_PROOF_FILE': 'Dit bestand bewijst niets over dit grootboek.',
+  'problem.NOT_LINKED':
+    'Niet bewezen: dit bewijs van de geschiedenis is niet gekoppeld aan een controlepunt dat u vertrouwt. ' +
+    'Gebruik het vertrouwensbestand waarvoor het is gemaakt, of vraag een nieuw bewijs.',
+  'problem.STALE_PROOF': 'Deze node bewijst een oudere stand dan deze pagina al zag. Ga er niet op af.',
   'problem.OTHER_ANCHOR': 'Dit grootboek heeft het anker van uw bestand niet. Bewaar het bestand.',
   'problem.BAD_AUTHORITY': 'Dit bestand bevat geen certificaat in het formaat PEM.',
   'problem.NOT_ANCHORED_YET': 'Nog geen getuige heeft dit blok vastgelegd. Probeer het na het volgende anker.',
@@ -190,6 +194,17 @@ export const NL = {
     'Vergelijk dat id met dat van een ander lid.',
   'proof.restsOnGenesis': 'Het vertrouwt de eerste validators, ook als die zijn vertrokken.',
   'proof.restsOnCheckpoint': 'Het gaat uit van uw controlepunt.',
+  'proof.soleSigner': '{signer} tekende als enige, en kan ook een andere geschiedenis tekenen.',
+  'proof.linked': 'Het is gekoppeld aan uw controlepunt: de geschiedenis tot en met blok {height} is ongewijzigd.',
+  'proof.notLinked':
+    'Het is niet gekoppeld aan uw controlepunt van blok {height}. Het kan dus van een andere geschiedenis zijn.',
+  'proof.noCheckpoint':
+    'Het is niet gekoppeld aan een controlepunt. Het kan dus van een andere geschiedenis zijn dan u kent.',
+  'proof.confirmed': 'De huidige validators bevestigen dat dit blok in hun geschiedenis staat.',
+  'proof.notProven': 'Niet bewezen: dit steunt op één ondertekenaar',
+  'proof.onlyFounder':
+    'Dit bestand steunt alleen op de sleutel van {signer}. Het grootboek heeft nu andere validators, en die ' +
+    'hebben het niet bevestigd. Vraag een nieuw bewijs.',
   'proof.download': 'Download het bewijs',
   'proof.fileTitle': 'Controleer een bewijsbestand',
   'proof.fileHint': 'Uw browser controleert een bewijs dat u hebt bewaard. Het bestand wordt niet verstuurd.',
@@ -665,14 +680,21 @@ export const NL = {
   'trust.genesisHint': 'Vertrokken validators hebben hun sleutels nog. Samen kunnen zij een bewijs vervalsen.',
   'trust.fromCheckpoint': 'Bewijzen gaan uit van een controlepunt',
   'trust.checkpointHint': 'Sleutels van eerdere tijdvakken tellen in deze browser niet meer.',
+  'trust.fileHint':
+    'Het komt uit uw vertrouwensbestand. Een bewijs uit een eerder tijdvak gaat uit van het eerste blok.',
   'trust.until': 'Vertrouwd tot',
   'trust.forgetCheckpoint': 'Vergeet het controlepunt',
-  'trust.newCheckpoint': 'Gebruik een recent controlepunt',
+  'trust.newCheckpoint': 'Gebruik een recent vertrouwensbestand',
   'trust.askCheckpoint':
-    'Vraag het bestand en het id aan een lid dat u vertrouwt, nooit aan de afzender van een bewijs.',
-  'trust.checkpointFile': 'Bestand van het controlepunt',
-  'trust.checkpointId': 'Id van het controlepunt',
-  'trust.useCheckpoint': 'Gebruik het controlepunt',
+    'Vraag trust.json aan een lid dat u vertrouwt, nooit aan de afzender van een bewijs. Bij een controlepunt ' +
+    'hoort ook het id.',
+  'trust.checkpointFile': 'Vertrouwensbestand of controlepunt',
+  'trust.checkpointId': 'Id van het controlepunt (niet nodig bij een vertrouwensbestand)',
+  'trust.useCheckpoint': 'Gebruik het bestand',
+  'trust.notContinued':
+    'Deze node bewijst niet dat hij op dit vertrouwensbestand aansluit. Het bestand kan vals zijn, of de node ' +
+    'heeft een andere geschiedenis.',
+  'trust.useAnyway': 'Ik heb het van een lid: gebruik het',
   'trust.acceptedRecoveries': 'Herstel dat u hebt aanvaard',
   'trust.forgetRecoveries': 'Trek uw aanvaarding in',
   'trust.authorities': 'Tijdstempeldiensten die u vertrouwt',

@@ -1,5 +1,5 @@
 // Lets the user verify a proof in the browser, and shows what it proves.
-import { LedgerError } from '../../tallystick.js';
+import { LedgerError, readCheckpoint } from '../../tallystick.js';
 import { stepEvent } from '../client/orders.js';
 import { actionButton, output, recoverySentence } from './actions.js';
 import { anchorNote, anchorOffer, saveButton } from './anchors.js';
@@ -26,6 +26,26 @@ function finalitySentence({ height, time: instant, signers, validators }) {
   return el('p', phrase('proof.block', { ...block, signers: quotedNames(signers), count: signers.length, validators }));
 }
 
+/** @param {Proof} proof */
+function soleSignerSentence({ soleSigner }) {
+  return soleSigner && el('p', phrase('proof.soleSigner', { signer: quotedNames([soleSigner]) }));
+}
+
+/**
+ * Says whether the proof continues the user's checkpoint. Only then is anything unchanged.
+ * @param {Proof & {isConfirmed?: boolean}} proof
+ */
+function linkSentence({ isLinked, isConfirmed, histories }) {
+  const { checkpoint } = session.client.trust;
+  if (isConfirmed) {
+    return el('p', t('proof.confirmed'));
+  } else if (!checkpoint) {
+    return histories.length > 0 && el('p', t('proof.noCheckpoint'));
+  }
+  const values = { height: number(readCheckpoint(checkpoint).height) };
+  return el('p', isLinked ? phrase('proof.linked', values) : phrase('proof.notLinked', values));
+}
+
 function trustSentence() {
   const basis = t(session.client.trust.checkpoint ? 'proof.restsOnCheckpoint' : 'proof.restsOnGenesis');
   return el('p', el('small', `${t('proof.ledger')} ${basis} `, link('trust', t('trust.title'))));
@@ -50,8 +70,10 @@ export function provenNote(proof, ...claim) {
     hasFailed ? 'warn' : 'good',
     el('strong', t(hasFailed ? 'proof.checkedFailure' : 'proof.checked')),
     finalitySentence(proof),
+    soleSignerSentence(proof),
     proof.recoveries.map(recoverySentence),
     claim,
+    linkSentence(proof),
     trustSentence(),
     saveButton(proof),
   );

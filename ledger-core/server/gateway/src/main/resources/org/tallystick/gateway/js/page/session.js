@@ -337,12 +337,28 @@ function checkpointKey(chainId) {
   return `checkpoint ${chainId}`;
 }
 
-/** @param {Uint8Array} checkpoint to be trusted from now on, in place of the genesis */
-export function storeCheckpoint(checkpoint) {
+/**
+ * Present if the checkpoint is from a trust file, which also trusts the genesis for earlier proofs.
+ * @param {string} chainId
+ */
+function trustFileKey(chainId) {
+  return `trustFile ${chainId}`;
+}
+
+/**
+ * @param {Uint8Array} checkpoint to be trusted from now on
+ * @param {boolean} isFromTrustFile
+ */
+export function storeCheckpoint(checkpoint, isFromTrustFile) {
+  forgetCheckpoint();
+  if (isFromTrustFile) {
+    localStorage[trustFileKey(session.client.chainId)] = 'true';
+  }
   localStorage[checkpointKey(session.client.chainId)] = toHex(checkpoint);
 }
 
 export function forgetCheckpoint() {
+  localStorage.removeItem(trustFileKey(session.client.chainId));
   localStorage.removeItem(checkpointKey(session.client.chainId));
 }
 
@@ -379,6 +395,10 @@ export function storedTrust(chainId) {
     get checkpoint() {
       const stored = localStorage[checkpointKey(chainId)];
       return stored ? fromHex(stored) : undefined;
+    },
+    get trust() {
+      const checkpoint = localStorage[checkpointKey(chainId)];
+      return checkpoint && localStorage[trustFileKey(chainId)] ? { checkpoint } : undefined;
     },
     renew(checkpoint) {
       localStorage[checkpointKey(chainId)] = toHex(checkpoint);

@@ -1,5 +1,5 @@
 // Verifies a saved proof file, and checks that this ledger still extends its anchor. The file is not uploaded.
-import { LedgerError, compareHistory, safeText, verifyProof } from '../../../tallystick.js';
+import { LedgerError, compareHistory, safeText } from '../../../tallystick.js';
 import { actionButton, output, secondaryButton } from '../actions.js';
 import { saveButton } from '../anchors.js';
 import { fileField } from '../controls.js';
@@ -60,8 +60,7 @@ function contents({ transactions, receipts, values, entries }) {
 
 /** @param {File} file */
 async function checkFile(file) {
-  const { genesis, trust } = session.client;
-  const proof = await verifyProof(genesis, new Uint8Array(await file.arrayBuffer()), trust).catch((cause) => {
+  const proof = await session.client.verifyProof(new Uint8Array(await file.arrayBuffer())).catch((cause) => {
     throw cause.reason === 'BAD_PROOF' ? new LedgerError('BAD_PROOF_FILE', cause.message, { cause }) : cause;
   });
   const { status } = proof.receipts.find((receipt) => receipt.status !== 'SUCCEEDED') ?? {};

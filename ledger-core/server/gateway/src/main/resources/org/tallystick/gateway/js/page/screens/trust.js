@@ -1,13 +1,13 @@
-// This browser's trust anchors for proof verification: the genesis or a checkpoint, recoveries, and time-stamping
-// authorities.
-import { LedgerError, readCheckpoint } from '../../../tallystick.js';
+// This browser's trust anchors for proof verification: the genesis, a trust file or a checkpoint, recoveries, and
+// time-stamping authorities.
+import { LedgerError, readCheckpoint, verifyProof } from '../../../tallystick.js';
 import { sha256 } from '../../client/bytes.js';
-import { trustAnchor } from '../../client/genesis.js';
+import { checkpointIn, isCheckpoint, trustAnchor } from '../../client/genesis.js';
 import { instantText } from '../../client/values.js';
 import { pemOf, readPem } from '../../client/x509.js';
 import { actionButton, idField, output, secondaryButton } from '../actions.js';
 import { fileField } from '../controls.js';
-import { card, el, facts, lines, quotedNames } from '../elements.js';
+import { card, el, facts, lines, note, quotedNames } from '../elements.js';
 import { number, time } from '../formats.js';
 import {
   acceptedRecoveries,
@@ -79,26 +79,66 @@ async function basisCard() {
   const { id, height } = checkpoint;
   return card(
     t('trust.fromCheckpoint'),
-    el('p', t('trust.checkpointHint')),
+    el('p', t(trust.trust ? 'trust.fileHint' : 'trust.checkpointHint')),
     facts([t('common.id'), el('code', id)], [t('common.block'), number(height)], ...anchorFacts(checkpoint)),
     forgetButton(t('trust.forgetCheckpoint'), forgetCheckpoint),
   );
 }
 
-/** Also prompts for the id: a file supplied along with a forged proof must not be sufficient. */
+/** @param {Uint8Array} file */
+function checkpointOfTrustFile(file) {
+  try {
+    return checkpointIn(file);
+  } catch (cause) {
+    throw new LedgerError('BAD_CHECKPOINT', /** @type {Error} */ (cause).message, { cause });
+  }
+}
+
+/**
+ * Whether the node proves that its chain continues a checkpoint.
+ * @param {Uint8Array} checkpoint
+ */
+function isContinuedHere(checkpoint) {
+  const { height, config } = readCheckpoint(checkpoint);
+  const { genesis, bytes } = session.client;
+  const trust = { checkpoint, acceptRecoveries: acceptedRecoveries(), requireContinuity: true };
+  return bytes(`/v1/proofs/epochs?since=${config.epoch}&link=${height}`)
+    .then((proof) => verifyProof(genesis, proof, trust))
+    .then(Boolean, () => false);
+}
+
+/**
+ * A file supplied along with a forged proof must not be sufficient, so either its id or this node must confirm it.
+ * Otherwise the user is warned, since the node may be the one that has changed its history.
+ * @param {Uint8Array} file a trust file or a checkpoint
+ * @param {string} id of the checkpoint; may be empty for a trust file
+ */
+async function useFile(file, id) {
+  const isTrustFile = !isCheckpoint(file);
+  const bytes = isTrustFile ? checkpointOfTrustFile(file) : file;
+  const checkpoint = await readOwnCheckpoint(bytes);
+  if ((id || !isTrustFile) && checkpoint.id !== id) {
+    throw new LedgerError('BAD_CHECKPOINT', id ? 'the file has another id' : 'a checkpoint needs its id');
+  }
+  const use = async () => {
+    storeCheckpoint(bytes, isTrustFile);
+    reconnect();
+  };
+  if (id || (await isContinuedHere(bytes))) {
+    return use();
+  }
+  const result = output();
+  return note('warn', el('p', t('trust.notContinued')), secondaryButton(t('trust.useAnyway'), result, use), result);
+}
+
 function newCheckpointCard() {
   const file = fileField(t('trust.checkpointFile'));
   const id = idField();
+  id.required = false;
   const result = output();
-  const useButton = actionButton(t('trust.useCheckpoint'), result, async () => {
-    const bytes = new Uint8Array(await file.read().arrayBuffer());
-    const checkpoint = await readOwnCheckpoint(bytes);
-    if (checkpoint.id !== id.value.trim().toLowerCase()) {
-      throw new LedgerError('BAD_CHECKPOINT', 'the file has another id');
-    }
-    storeCheckpoint(bytes);
-    reconnect();
-  });
+  const useButton = actionButton(t('trust.useCheckpoint'), result, async () =>
+    useFile(new Uint8Array(await file.read().arrayBuffer()), id.value.trim().toLowerCase()),
+  );
   const form = el('form', file.node, el('label', t('trust.checkpointId'), id), useButton);
   return card(t('trust.newCheckpoint'), el('p', t('trust.askCheckpoint')), form, result);
 }
