@@ -82,7 +82,14 @@ const client = {
   contracts: new Map([['token', tokenSchema('Get {amount}.', 'EUR/100000')]]),
   schema: async () => tokenSchema('Pay {amount}.', 'EUR/100'),
   get: async () => ({ rows: [ROW], height: '1' }),
-  proveRow: async () => ({ value: ROW.value, height: '1', time: '2026-01-01T00:00:00Z', signers: [], recoveries: [] }),
+  proveRow: async () => ({
+    value: ROW.value,
+    height: '1',
+    time: '2026-01-01T00:00:00Z',
+    signers: [],
+    recoveries: [],
+    histories: [],
+  }),
   trust: {},
 };
 Object.assign(session, { client, status: { governors: [] } });

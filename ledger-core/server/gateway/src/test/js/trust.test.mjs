@@ -142,6 +142,15 @@ test('a client checks a file against the current validators and blocks of its ga
   await assert.rejects(check('forged', 'epochs'), { reason: 'ONE_SIGNER' });
 });
 
+test('an early trust file does not vouch for the founder once the gateway proves other validators', async (context) => {
+  const check = async (/** @type {string[]} */ ...served) =>
+    (await clientOf(context, served, { trust: EARLY })).verifyProof(file('forged'));
+
+  await assert.rejects(check('history'), { reason: 'ONE_SIGNER' }); // a linked proof of the four validators
+  const { soleSigner, isLinked } = await check('forgedHistory');
+  assert.deepEqual([soleSigner, isLinked], [FOUNDER, false]);
+});
+
 test('a verified read is never older than an own write', async (context) => {
   const client = await clientOf(context, ['saved']);
   await client.submit(/** @type {any} */ ({ id: '00', body: '00', signatures: [] }));

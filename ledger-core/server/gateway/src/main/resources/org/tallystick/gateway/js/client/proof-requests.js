@@ -202,13 +202,13 @@ export async function currentTrust(client) {
 }
 
 /**
- * Verifies a saved file. One that rests on the founder alone counts if the client's branch has its attested block.
+ * Verifies a file. One that rests on the founder alone counts if the client's branch has its attested block.
  * @param {Client} client
  * @param {Uint8Array} file
+ * @param {Trust} trust
  * @returns {Promise<Proof & {isConfirmed?: boolean}>}
  */
-export async function verifySavedProof(client, file) {
-  const trust = await currentTrust(client);
+async function verifyOrConfirm(client, file, trust) {
   try {
     return await verifyProof(client.genesis, file, trust);
   } catch (error) {
@@ -223,4 +223,28 @@ export async function verifySavedProof(client, file) {
     }
     return { ...proof, isConfirmed: true };
   }
+}
+
+/**
+ * Verifies a saved file. A checkpoint from the time of a sole founder is not enough if the gateway proves that other
+ * validators have joined since.
+ * @param {Client} client
+ * @param {Uint8Array} file
+ * @returns {Promise<Proof & {isConfirmed?: boolean}>}
+ */
+export async function verifySavedProof(client, file) {
+  const { height, config } = anchorOf(client);
+  const trust = await currentTrust(client);
+  const proof = await verifyOrConfirm(client, file, trust);
+  const trustsFounder = height > 0 && config.epoch === 0 && config.validators.length === 1;
+  // A proof of history is linked to the checkpoint, and can have no link to the latest block.
+  if (trustsFounder && !trust.acceptOneSigner && proof.histories.length === 0) {
+    // A gateway on another branch than the checkpoint has no say.
+    const latest = await fetchProof(client, 'epochs', {}, true).catch(() => undefined);
+    if (latest && latest.validators > 1) {
+      const grown = { ...trust, trust: { checkpoint: toHex(latest.checkpoint) }, renew: undefined };
+      return { ...proof, isConfirmed: (await verifyOrConfirm(client, file, grown)).isConfirmed };
+    }
+  }
+  return proof;
 }

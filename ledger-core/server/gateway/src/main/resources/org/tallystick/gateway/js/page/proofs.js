@@ -37,7 +37,7 @@ function soleSignerSentence({ soleSigner }) {
  */
 function linkSentence({ isLinked, isConfirmed, histories }) {
   const { checkpoint } = session.client.trust;
-  if (isConfirmed) {
+  if (isConfirmed && !(checkpoint && isLinked)) {
     return el('p', t('proof.confirmed'));
   } else if (!checkpoint) {
     return histories.length > 0 && el('p', t('proof.noCheckpoint'));
