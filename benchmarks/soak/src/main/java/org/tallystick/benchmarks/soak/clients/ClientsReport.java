@@ -40,10 +40,12 @@ final class ClientsReport {
     private final Map<String, Long> faults = new TreeMap<>();
     private final Map<String, Long> seeded = new TreeMap<>();
     private final List<GuaranteeViolation> violations;
+    private final Map<GatewayLie, Long> lies;
+    private final long deceivedReads;
     private final long events;
     private final long prunedBlocks;
 
-    ClientsReport(HistoryChecker checker, Map<LyingGateway.GatewayLie, Long> lies) {
+    ClientsReport(HistoryChecker checker, Map<GatewayLie, Long> lies) {
         Set<String> buggy = Stream.of(SeededBug.values()).map(SeededBug::client).collect(Collectors.toSet());
         Predicate<String> isCorrect = client -> !buggy.contains(client) && !client.equals(HistoryChecker.NEMESIS);
         List<GuaranteeViolation> all = checker.violations();
@@ -51,6 +53,9 @@ final class ClientsReport {
                 .filter(violation -> !buggy.contains(violation.client()))
                 .toList();
         outcomes = checker.outcomes(isCorrect);
+        this.lies = Map.copyOf(lies);
+        Map<String, Map<String, Long>> deceived = checker.outcomes(RemoteRole.DECEIVED.client()::equals);
+        deceivedReads = successes(deceived, "get") + successes(deceived, "size");
         events = checker.events(isCorrect);
         prunedBlocks = checker.prunedBlocks();
         for (SeededBug bug : SeededBug.values()) {
@@ -59,13 +64,20 @@ final class ClientsReport {
         }
         Map<String, Map<String, Long>> injected = checker.outcomes(HistoryChecker.NEMESIS::equals);
         Nemesis.faults().forEach(fault -> faults.put(fault, successes(injected, fault)));
-        for (LyingGateway.GatewayLie lie : LyingGateway.GatewayLie.values()) {
+        for (GatewayLie lie : GatewayLie.values()) {
             faults.put(SoakNetwork.label(lie), lies.getOrDefault(lie, 0L));
         }
     }
 
     private static long successes(Map<String, Map<String, Long>> counts, String function) {
         return counts.getOrDefault(function, Map.of()).getOrDefault("ok", 0L);
+    }
+
+    private long liesWith(GatewayLie.Effect effect) {
+        return lies.entrySet().stream()
+                .filter(count -> count.getKey().effect() == effect)
+                .mapToLong(Map.Entry::getValue)
+                .sum();
     }
 
     private long operations() {
@@ -87,6 +99,9 @@ final class ClientsReport {
         FUNCTIONS.stream()
                 .filter(function -> successes(outcomes, function) == 0)
                 .forEach(function -> failures.add("no operation " + function + " has succeeded"));
+        if (deceivedReads == 0) {
+            failures.add("no verified read through the lying gateway has succeeded");
+        }
         if (prunedBlocks == 0) {
             failures.add("a node has pruned no block");
         }
@@ -107,6 +122,9 @@ final class ClientsReport {
         fields.put("violations", violations.size());
         fields.put("seeded", seeded.size());
         fields.put("seeded_found", seeded.size() - namesOfZeros(seeded).size());
+        fields.put("altered_reads", liesWith(GatewayLie.Effect.ALTERS_READ));
+        fields.put("replayed_reads", liesWith(GatewayLie.Effect.REPLAYS_READ));
+        fields.put("verified_reads_through_liar", deceivedReads);
         fields.put("events", events);
         fields.put("pruned_blocks", prunedBlocks);
         fields.put("faults", faults);

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.LedgerClient;
 import org.tallystick.benchmarks.DurationParser;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
@@ -38,7 +39,7 @@ import picocli.CommandLine;
         description = {
             "Checks the guarantees of embedded and remote clients under faults.",
             "Records a history on four pruning nodes, with partitions, pauses, clock jumps, killed nodes and clients,"
-                    + " blocking callbacks and a lying gateway."
+                    + " blocking callbacks, and a gateway that forges outcomes and alters and replays reads."
                     + " The checker must find no violation, except those of the clients with seeded bugs."
         })
 public final class ClientsSoak implements Callable<Integer> {
@@ -75,7 +76,7 @@ public final class ClientsSoak implements Callable<Integer> {
     @CommandLine.Spec
     private CommandLine.Model.CommandSpec spec;
 
-    private final Map<LyingGateway.GatewayLie, Long> lies = new ConcurrentHashMap<>();
+    private final Map<GatewayLie, Long> lies = new ConcurrentHashMap<>();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -135,7 +136,7 @@ public final class ClientsSoak implements Callable<Integer> {
         }
     }
 
-    private void count(LyingGateway.GatewayLie lie) {
+    private void count(GatewayLie lie) {
         lies.merge(lie, 1L, Long::sum);
     }
 
@@ -145,19 +146,24 @@ public final class ClientsSoak implements Callable<Integer> {
         try (RemoteLedger ledger = group.builder(group.network().gateways())
                 .timeout(Duration.ofMinutes(1))
                 .connect()) {
-            AccountClient owner = ledger.account(cluster.accountKey("owner"));
-            await(ledger.log(SoakNetwork.NAME).as(owner).setOpen(true));
-            await(ledger.keyValueStore(SoakNetwork.NAME).as(owner).setOpen(true));
-            SoakNetwork.writers()
-                    .map(name -> ledger.account(cluster.accountKey(name)))
-                    .flatMap(writer -> Stream.of(
-                            ledger.log(SoakNetwork.NAME).as(writer).acceptOwner(owner.id()),
-                            ledger.keyValueStore(SoakNetwork.NAME).as(writer).acceptOwner(owner.id())))
-                    .toList()
-                    .forEach(SessionRecorder::await);
+            openToWriters(ledger, cluster);
         }
         Stream.of(SeededBug.values()).forEach(bug -> bug.start(group));
         Stream.of(RemoteRole.values()).filter(role -> !role.isKilled()).forEach(role -> role.start(group));
         processes.tell(ProcessCommand.START, PROCESSES);
+    }
+
+    /** Creates the log and the store, and lets every client write to them. */
+    static void openToWriters(LedgerClient ledger, LocalCluster cluster) {
+        AccountClient owner = ledger.account(cluster.accountKey("owner"));
+        await(ledger.log(SoakNetwork.NAME).as(owner).setOpen(true));
+        await(ledger.keyValueStore(SoakNetwork.NAME).as(owner).setOpen(true));
+        SoakNetwork.writers()
+                .map(name -> ledger.account(cluster.accountKey(name)))
+                .flatMap(writer -> Stream.of(
+                        ledger.log(SoakNetwork.NAME).as(writer).acceptOwner(owner.id()),
+                        ledger.keyValueStore(SoakNetwork.NAME).as(writer).acceptOwner(owner.id())))
+                .toList()
+                .forEach(SessionRecorder::await);
     }
 }

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
+import org.tallystick.api.QueryResult;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.CanonicalReader;
@@ -39,7 +40,7 @@ import org.tallystick.model.Transaction;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.Proof;
 
-/** An HTTP proxy in front of a gateway, which lies about some submissions and proofs, and passes on everything else. Thread-safe. */
+/** An HTTP proxy in front of a gateway, which lies about some submissions and reads, and passes on everything else. Thread-safe. */
 final class LyingGateway implements AutoCloseable {
     private static final String ROUTES = "/v1/encoded/";
     private static final String MIN_HEIGHT_HEADER = "ledger-min-height";
@@ -56,26 +57,10 @@ final class LyingGateway implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Set<CompletableFuture<?>> withheld = ConcurrentHashMap.newKeySet();
     private final Map<AccountId, WireCodec.SubmitAnswer> lastSuccesses = new ConcurrentHashMap<>();
-    private final Map<ProofRequest.Subject, ProofResult> firstProofs = new ConcurrentHashMap<>();
+    private final ReadForger forger = new ReadForger();
     private final Consumer<GatewayLie> lies;
 
-    /** What the gateway does to a request. */
-    enum GatewayLie {
-        /** Discards a transaction, and responds with the receipt and proof of an earlier one under the new id. */
-        FORGED_SUCCESS,
-        /** Submits a transaction, and replaces the outcome in its receipt with a failure. */
-        FORGED_FAILURE,
-        /** Refuses a transaction, and submits it later. */
-        FALSE_REFUSAL,
-        /** Claims that another transaction has used the sequence number, and submits it later. */
-        FALSE_CONFLICT,
-        /** Submits a transaction, and closes the connection. */
-        LOST_RESPONSE,
-        /** Responds with the first proof that it has seen of the subject, and the current height. */
-        REPLAYED_PROOF
-    }
-
-    /** The consumer is told each lie, on any thread. */
+    /** The consumer is told each lie that has been sent, on any thread. */
     LyingGateway(URI target, Consumer<GatewayLie> lies) throws IOException {
         this.target = target;
         this.lies = lies;
@@ -98,10 +83,15 @@ final class LyingGateway implements AutoCloseable {
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             Bytes body = Bytes.wrap(exchange.getRequestBody().readAllBytes());
-            switch (exchange.getRequestURI().getPath().replace(ROUTES, "")) {
+            String route = exchange.getRequestURI().getPath().replace(ROUTES, "");
+            if (route.startsWith("queries/")) {
+                onQuery(exchange, new ReadForger.PlainQuery(route.split("/", -1)[1], body));
+                return;
+            }
+            switch (route) {
                 case "submissions" -> exchange.sendResponseHeaders(413, -1); // the client then sends them one by one
                 case "transactions" -> onSubmission(exchange, body);
-                case "proofs" -> onProofRequest(exchange, body);
+                case "proofs", "query-proofs" -> onProofRequest(exchange, body);
                 default -> relay(exchange, forward(exchange, body));
             }
         } catch (MalformedException e) {
@@ -172,20 +162,41 @@ final class LyingGateway implements AutoCloseable {
         lie(exchange, lie, out -> WireCodec.write(new SubmitResult.Rejected(new Rejection(reason, "a lie")), out));
     }
 
+    private void onQuery(HttpExchange exchange, ReadForger.PlainQuery query) throws IOException, MalformedException {
+        HttpResponse<byte[]> response = forward(exchange, query.body());
+        Optional<ReadForger.Forgery> forgery = response.statusCode() == 200
+                        && WireCodec.readQueryResult(contentOf(response)) instanceof QueryResult.Answer genuine
+                ? forger.forge(query, genuine)
+                : Optional.empty();
+        lieOrRelay(exchange, forgery, response);
+    }
+
     private void onProofRequest(HttpExchange exchange, Bytes body) throws IOException, MalformedException {
-        ProofRequest.Subject subject =
-                WireCodec.readProofRequest(CanonicalReader.of(body)).subject();
-        ProofResult old = firstProofs.get(subject);
-        if (old != null && ThreadLocalRandom.current().nextBoolean()) {
-            lie(exchange, GatewayLie.REPLAYED_PROOF, out -> WireCodec.write(old, out));
-            return;
-        }
+        ProofRequest request = WireCodec.readProofRequest(CanonicalReader.of(body));
         HttpResponse<byte[]> response = forward(exchange, body);
-        if (response.statusCode() == 200
-                && WireCodec.readProofResult(contentOf(response)) instanceof ProofResult.Created created) {
-            firstProofs.putIfAbsent(subject, created);
+        Optional<Proof> genuine = proofIn(response);
+        ReadForger.Prover prover =
+                other -> proofIn(forward(exchange, WireCodec.encode(out -> WireCodec.write(other, out))));
+        lieOrRelay(
+                exchange,
+                genuine.isPresent() ? forger.forge(request, genuine.get(), prover) : Optional.empty(),
+                response);
+    }
+
+    private static Optional<Proof> proofIn(HttpResponse<byte[]> response) throws MalformedException {
+        return response.statusCode() == 200
+                        && WireCodec.readProofResult(contentOf(response)) instanceof ProofResult.Created created
+                ? Optional.of(created.proof())
+                : Optional.empty();
+    }
+
+    private void lieOrRelay(HttpExchange exchange, Optional<ReadForger.Forgery> forgery, HttpResponse<byte[]> genuine)
+            throws IOException, MalformedException {
+        if (forgery.isPresent()) {
+            lie(exchange, forgery.get().lie(), forgery.get().content());
+        } else {
+            relay(exchange, genuine);
         }
-        relay(exchange, response);
     }
 
     /** Responds with the node's current envelope, so that only the content gives the lie away. */
@@ -195,7 +206,6 @@ final class LyingGateway implements AutoCloseable {
                 .timeout(TIMEOUT)
                 .build());
         WireCodec.Envelope envelope = WireCodec.readEnvelope(new CanonicalReader(current.body()));
-        lies.accept(lie);
         respond(
                 exchange,
                 200,
@@ -204,6 +214,7 @@ final class LyingGateway implements AutoCloseable {
                             content.accept(out);
                         })
                         .toArray());
+        lies.accept(lie);
     }
 
     private static CanonicalReader contentOf(HttpResponse<byte[]> response) throws MalformedException {

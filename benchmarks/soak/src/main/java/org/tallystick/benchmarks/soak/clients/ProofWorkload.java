@@ -6,13 +6,13 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 import org.tallystick.api.LedgerClient;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.client.RemoteLedger;
 import org.tallystick.contract.store.KeyValue;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.proof.KeyValueProof;
-import org.tallystick.proof.Proof;
 
 /** Reads keys with verified proofs. Thread-safe. */
 final class ProofWorkload {
@@ -48,14 +48,22 @@ final class ProofWorkload {
     }
 
     private Map<String, Object> prove(LedgerClient ledger, String key) {
-        ProofRequest request = ProofRequest.value(KeyValueContract.ID, KeyValueProof.stateKey(SoakNetwork.NAME, key));
-        Proof proof = client.has(SeededBug.ACCEPTS_OLD_PROOFS)
-                ? await(ledger.prove(request)).resultOrThrow()
-                : await(ledger.proveAndVerify(request)).proof();
-        Optional<KeyValue> value =
-                KeyValueProof.of(SoakNetwork.NAME, key, proof).verify(ledger.lightClient());
+        KeyValueProof proof = fetch(ledger, key);
+        Optional<KeyValue> value = proof.verify(ledger.lightClient());
         Map<String, Object> fields = new HashMap<>(ReadWorkload.fieldsOf(value));
-        fields.put("height", proof.subject().height());
+        fields.put("height", proof.proof().subject().height());
         return fields;
+    }
+
+    private KeyValueProof fetch(LedgerClient ledger, String key) {
+        ProofRequest request = ProofRequest.value(KeyValueContract.ID, KeyValueProof.stateKey(SoakNetwork.NAME, key));
+        if (client.has(SeededBug.ACCEPTS_OLD_PROOFS)) {
+            return KeyValueProof.of(
+                    SoakNetwork.NAME, key, await(ledger.prove(request)).resultOrThrow());
+        } else if (ThreadLocalRandom.current().nextBoolean()) {
+            return await(ledger.keyValueStore(SoakNetwork.NAME).prove(key));
+        }
+        return KeyValueProof.of(
+                SoakNetwork.NAME, key, await(ledger.proveAndVerify(request)).proof());
     }
 }

@@ -18,6 +18,7 @@ import org.tallystick.contract.store.KeyValue;
 /** Plain reads, as-of reads, read barriers, and position tokens that pass between processes. Thread-safe. */
 final class ReadWorkload {
     static final Duration PERIOD = Duration.ofMillis(50);
+    static final Duration PROVABLE_PERIOD = Duration.ofMillis(150);
     static final Duration SYNCHRONIZING_PERIOD = Duration.ofMillis(500);
 
     /** Reaches beyond the retained blocks. */
@@ -55,6 +56,15 @@ final class ReadWorkload {
                 "size",
                 Map.of("key", ""),
                 id -> Map.of("position", await(client.log().size())));
+    }
+
+    /** Reads only what a remote client verifies: a key, or the log's size. */
+    void readProvable() {
+        if (ThreadLocalRandom.current().nextInt(3) == 0) {
+            readSize();
+        } else {
+            readKey();
+        }
     }
 
     private void readKey() {

@@ -43,9 +43,10 @@ enum RemoteRole {
             group.startAllWorkloads(client);
             return;
         }
-        // Only writes and proofs hold against a liar.
+        // Only writes, queries and proofs hold against a liar.
         ProofWorkload proofs = new ProofWorkload(client);
         group.repeat(client, WriteWorkload.PERIOD, new WriteWorkload(client)::writeBurst);
+        group.repeat(client, ReadWorkload.PROVABLE_PERIOD, new ReadWorkload(client)::readProvable);
         group.repeat(client, ProofWorkload.PERIOD, proofs::prove);
         if (this == DECEIVED) {
             RemoteLedger witness = group.connect(group.builder(List.of(honest)));

@@ -22,6 +22,10 @@ enum SeededBug {
     FORGETS_HEIGHT(Guarantee.MONOTONIC_READS),
     /** Verifies a proof, but accepts one of any age. */
     ACCEPTS_OLD_PROOFS(Guarantee.READ_YOUR_WRITES),
+    /** Does not verify reads, and so believes an altered one. */
+    TRUSTS_ALTERED_READS(Guarantee.READS_COMMITTED_STATE),
+    /** Does not verify reads, and so believes a replayed one. */
+    TRUSTS_REPLAYED_READS(Guarantee.READ_YOUR_WRITES),
     /** Takes its gateway's latest block for a read barrier. */
     LOCAL_BARRIER(Guarantee.READ_BARRIER),
     /** Does not wait for the position of a token. */
@@ -46,9 +50,13 @@ enum SeededBug {
         return violation.client().equals(client()) && violation.guarantee() == guarantee;
     }
 
+    SoakClient connect(ClientGroup group) {
+        return group.client(client(), group.connect(builder(group)), Optional.of(this));
+    }
+
     /** Connects and starts the client. */
     void start(ClientGroup group) {
-        SoakClient client = group.client(client(), group.connect(builder(group)), Optional.of(this));
+        SoakClient client = connect(group);
         Duration period = Duration.ofMillis(300);
         switch (this) {
             case TRUSTS_RECEIPTS, TRUSTS_REFUSALS -> group.repeat(client, period, new WriteWorkload(client)::callOnce);
@@ -65,6 +73,11 @@ enum SeededBug {
                 group.repeat(client, period.multipliedBy(5), new WriteWorkload(client)::writeBurst);
                 group.repeat(client, period, new ProofWorkload(client)::prove);
             }
+            case TRUSTS_ALTERED_READS -> group.repeat(client, period, new ReadWorkload(client)::readProvable);
+            case TRUSTS_REPLAYED_READS -> {
+                group.repeat(client, period.multipliedBy(5), new WriteWorkload(client)::writeBurst);
+                group.repeat(client, period, new ReadWorkload(client)::readProvable);
+            }
             case LOCAL_BARRIER -> group.repeat(client, period, new ReadWorkload(client)::readAfterBarrier);
             case IGNORES_TOKENS -> group.repeat(client, period, new ReadWorkload(client)::readAfterToken);
             case AS_OF_OFF_BY_ONE -> group.repeat(client, period, new ReadWorkload(client)::readAsOf);
@@ -77,6 +90,8 @@ enum SeededBug {
         return switch (this) {
             case TRUSTS_RECEIPTS -> group.builder(List.of(network.liar())).trustGateways();
             case TRUSTS_REFUSALS, ACCEPTS_OLD_PROOFS -> group.builder(List.of(network.liar()));
+            case TRUSTS_ALTERED_READS, TRUSTS_REPLAYED_READS ->
+                group.builder(List.of(network.liar())).unverifiedReads();
             case LOCAL_BARRIER, IGNORES_TOKENS ->
                 group.builder(List.of(network.gateways().get(SoakNetwork.FIRST_VICTIM)))
                         .allowStaleReads();

@@ -13,6 +13,9 @@ import org.tallystick.support.internal.Throwables;
 
 /** Records the operations of one client, from its start until its process ends. Thread-safe. */
 final class SessionRecorder {
+    /** Follows the client's name in the id of a session or an operation. */
+    static final char SEPARATOR = '@';
+
     /** Longer than any fault together with any timeout of a client. */
     private static final Duration MAX_OPERATION_TIME = Duration.ofMinutes(2);
 
@@ -24,7 +27,7 @@ final class SessionRecorder {
     SessionRecorder(HistoryFile history, String client) {
         this.history = history;
         this.client = client;
-        this.session = client + "@" + ProcessHandle.current().pid();
+        this.session = client + SEPARATOR + ProcessHandle.current().pid();
     }
 
     /** Waits for a result. A future that never completes fails with an exception that no client may throw. */

@@ -43,6 +43,9 @@ class ClientsReportTest {
                 .contains(
                         "the fault pause-one was never injected",
                         "the fault replayed-proof was never injected",
+                        "the fault altered-query-proof was never injected",
+                        "the fault replayed-query-proof was never injected",
+                        "no verified read through the lying gateway has succeeded",
                         "no operation barrier has succeeded",
                         "a node has pruned no block",
                         "the history has 0 operations, and needs 20000");
