@@ -1,5 +1,7 @@
 package org.tallystick.spring;
 
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,9 +20,11 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.LedgerClient;
+import org.tallystick.api.TrustFile;
 import org.tallystick.client.RemoteLedger;
 import org.tallystick.contract.Contract;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.LedgerException;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingException;
@@ -66,11 +70,9 @@ final class RemoteLedgerAutoConfiguration {
             List<Contract<?>> contracts,
             Environment environment,
             Optional<CallObservations> observations) {
-        String chainId = StarterProperties.text(environment, StarterProperties.CLIENT_CHAIN_ID);
         String[] gateways = StarterProperties.list(environment, StarterProperties.CLIENT_GATEWAYS)
                 .toArray(String[]::new);
-        RemoteLedger.Builder client =
-                checked(settings, StarterProperties.CLIENT_CHAIN_ID, () -> RemoteLedger.builder(chainId));
+        RemoteLedger.Builder client = builder(settings, environment);
         checked(settings, StarterProperties.CLIENT_GATEWAYS, () -> client.gateways(gateways));
         ContractBeans.unwrap(contracts).forEach(contract -> contract.asRecords().ifPresent(client::contract));
         if (settings.given().containsKey(Setting.ACCOUNT) || settings.hasKey(Setting.ACCOUNT)) {
@@ -84,11 +86,34 @@ final class RemoteLedgerAutoConfiguration {
         if (StarterProperties.flag(environment, StarterProperties.CLIENT_ALLOW_STALE_READS)) {
             client.allowStaleReads();
         }
+        if (StarterProperties.flag(environment, StarterProperties.CLIENT_UNVERIFIED_READS)) {
+            client.unverifiedReads();
+        }
         if (StarterProperties.flag(environment, StarterProperties.CLIENT_TRUST_GATEWAYS)) {
             client.trustGateways();
         }
         client.headers(StarterProperties.map(environment, StarterProperties.CLIENT_HEADERS));
         return checked(settings, StarterProperties.CLIENT_HEADERS, client::connect); // it validates them
+    }
+
+    private static RemoteLedger.Builder builder(NodeSettings settings, Environment environment) {
+        String file = StarterProperties.text(environment, StarterProperties.CLIENT_TRUST_FILE);
+        String chainId = StarterProperties.text(environment, StarterProperties.CLIENT_CHAIN_ID);
+        if (file.isEmpty() && chainId.isEmpty()) {
+            throw settings.wrong(
+                    StarterProperties.CLIENT_TRUST_FILE,
+                    "a client needs a copy of " + TrustFile.NAME + " from the directory of a member's node");
+        } else if (file.isEmpty()) {
+            return checked(settings, StarterProperties.CLIENT_CHAIN_ID, () -> RemoteLedger.builder(chainId));
+        } else if (!chainId.isEmpty()) {
+            throw new SettingException("remove " + StarterProperties.PREFIX + StarterProperties.CLIENT_CHAIN_ID.key()
+                    + ": the trust file names the ledger");
+        }
+        try {
+            return RemoteLedger.builder(TrustFile.load(Path.of(file)));
+        } catch (LedgerException | InvalidPathException e) {
+            throw settings.wrong(StarterProperties.CLIENT_TRUST_FILE, e.getMessage());
+        }
     }
 
     private static <T> T checked(NodeSettings settings, Setting property, Supplier<T> use) {

@@ -36,9 +36,12 @@ final class StarterProperties {
             "",
             "https://HOST of the gateways that the application uses instead of a node of its own",
             Setting.Trait.LIST);
+    /** A path. */
+    static final Setting CLIENT_TRUST_FILE =
+            Setting.of("client.trust-file", "", "The trust file of the ledger behind those gateways");
     /** A hash. */
     static final Setting CLIENT_CHAIN_ID =
-            Setting.of("client.chain-id", "", "The id of the ledger behind those gateways");
+            Setting.of("client.chain-id", "", "The id of that ledger, instead of its trust file");
     /** A map, whose keys follow the property's name. */
     static final Setting CLIENT_HEADERS = Setting.of(
             "client.headers",
@@ -50,10 +53,13 @@ final class StarterProperties {
             "false",
             "Whether to read from a node that is cut off or behind, if none is in sync");
     /** A boolean. */
+    static final Setting CLIENT_UNVERIFIED_READS = Setting.of(
+            "client.unverified-reads", "false", "Whether to accept the result of a read from a gateway without a proof");
+    /** A boolean. */
     static final Setting CLIENT_TRUST_GATEWAYS = Setting.of(
             "client.trust-gateways",
             "false",
-            "Whether to accept the outcome of a write from a gateway without a proof");
+            "Whether to accept the outcomes of writes and the results of reads from a gateway without a proof");
 
     static final List<Setting> ALL = List.of(
             ENABLED,
@@ -62,9 +68,11 @@ final class StarterProperties {
             SQL_SCHEMA,
             SQL_CONTRACTS,
             CLIENT_GATEWAYS,
+            CLIENT_TRUST_FILE,
             CLIENT_CHAIN_ID,
             CLIENT_HEADERS,
             CLIENT_ALLOW_STALE_READS,
+            CLIENT_UNVERIFIED_READS,
             CLIENT_TRUST_GATEWAYS);
 
     private StarterProperties() {}

@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
@@ -19,6 +20,8 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerClient;
+import org.tallystick.api.TrustFile;
+import org.tallystick.client.RemoteLedger;
 import org.tallystick.fixtures.AdjustableClock;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 
@@ -87,9 +90,11 @@ class RemoteLedgerStarterTest {
                                 gateways,
                                 "tallystick.client.headers.X-Api-Key=a, b",
                                 "tallystick.client.trust-gateways=true")
-                        .run(context -> assertFlags(context, true, false));
+                        .run(context -> assertFlags(context, "trustsGateways"));
                 client.withPropertyValues("tallystick.client.allow-stale-reads=true")
-                        .run(context -> assertFlags(context, false, true));
+                        .run(context -> assertFlags(context, "allowsStaleReads", "verifiesReads"));
+                client.withPropertyValues("tallystick.client.unverified-reads=true")
+                        .run(context -> assertFlags(context));
                 client.withPropertyValues("tallystick.client.headers.Host=secret")
                         .run(context -> assertThat(new LedgerFailureAnalyzer()
                                         .analyze(context.getStartupFailure())
@@ -104,18 +109,53 @@ class RemoteLedgerStarterTest {
         assertThat(keys).containsExactly("a, b");
     }
 
-    private static void assertFlags(ApplicationContext context, boolean trustsGateways, boolean allowsStaleReads) {
-        assertThat(context.getBean(LedgerClient.class))
-                .extracting("session.settings.trustsGateways", "session.settings.allowsStaleReads")
-                .containsExactly(trustsGateways, allowsStaleReads);
+    /** Asserts which of the client's flags are on. */
+    private static void assertFlags(ApplicationContext context, String... enabled) {
+        for (String flag : List.of("trustsGateways", "allowsStaleReads", "verifiesReads")) {
+            assertThat(context.getBean(LedgerClient.class))
+                    .hasFieldOrPropertyWithValue(
+                            "session.settings." + flag, List.of(enabled).contains(flag));
+        }
     }
 
     @Test
-    void aMissingChainIdIsNamed() {
-        service.withPropertyValues("tallystick.client.gateways=http://127.0.0.1:1")
-                .run(context -> assertThat(new LedgerFailureAnalyzer()
-                                .analyze(context.getStartupFailure())
-                                .getAction())
-                        .startsWith("Change tallystick.client.chain-id"));
+    void aTrustFileReplacesTheChainIdAndSuppliesTheCheckpoint(@TempDir Path directory) {
+        Hosts.withGateway(directory).run(withNode -> {
+            Hosts.ring(withNode, 1);
+            Ledger node = withNode.getBean(Ledger.class);
+            TrustFile trust = node.trust();
+            Path file = directory.resolve("copy.json");
+            ApplicationContextRunner withChainId = Hosts.clientOf(withNode, directory);
+            ApplicationContextRunner withNeither = withChainId.withPropertyValues("tallystick.client.chain-id=");
+            String property = "tallystick.client.trust-file=" + file;
+
+            assertAction(withNeither, "Change tallystick.client.trust-file: a client needs a copy of trust.json");
+            assertAction(
+                    withNeither.withPropertyValues(property),
+                    "Change tallystick.client.trust-file: there is no trust file " + file);
+            trust.save(file);
+            assertAction(withChainId.withPropertyValues(property), "Remove tallystick.client.chain-id");
+            withNeither.withPropertyValues(property).run(context -> {
+                assertThat(context.getBean(RemoteLedger.class).checkpoint().height())
+                        .isPositive()
+                        .isEqualTo(trust.checkpoint().height());
+                Hosts.ring(context, 2);
+            });
+        });
+    }
+
+    @Test
+    void aWrongChainIdIsNamed() {
+        assertAction(
+                service.withPropertyValues(
+                        "tallystick.client.gateways=http://127.0.0.1:1", "tallystick.client.chain-id=abc"),
+                "Change tallystick.client.chain-id");
+    }
+
+    private static void assertAction(ApplicationContextRunner application, String start) {
+        application.run(context -> assertThat(new LedgerFailureAnalyzer()
+                        .analyze(context.getStartupFailure())
+                        .getAction())
+                .startsWith(start));
     }
 }
