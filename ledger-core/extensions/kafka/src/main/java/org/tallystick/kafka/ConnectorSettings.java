@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -16,6 +17,7 @@ import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.ConfigValue;
 import org.apache.kafka.common.config.types.Password;
+import org.tallystick.api.TrustFile;
 import org.tallystick.client.RemoteLedger;
 import org.tallystick.contract.store.StoreRecords;
 import org.tallystick.crypto.KeyFile;
@@ -27,10 +29,12 @@ import org.tallystick.model.LedgerException;
 /** The validated settings of a connector. Immutable. */
 final class ConnectorSettings {
     static final String GATEWAYS = "ledger.gateways";
+    static final String TRUST_FILE = "ledger.trust.file";
     static final String CHAIN_ID = "ledger.chain.id";
     static final String KEY_FILE = "ledger.key.file";
     static final String KEY_PASSPHRASE = "ledger.key.passphrase";
     static final String HEADERS = "ledger.headers";
+    static final String UNVERIFIED_READS = "ledger.unverified.reads";
     static final String LOG = "ledger.log";
     static final String STORE = "ledger.store";
     static final String CONTRACT = "ledger.contract";
@@ -41,10 +45,15 @@ final class ConnectorSettings {
 
     private static final List<String> SOURCES = List.of(LOG, STORE, CONTRACT);
 
+    /** The settings that correspond to the methods of the client's builder. */
+    private static final Map<String, String> BY_BUILDER_METHOD =
+            Map.of("signIn", KEY_FILE, "checkpoint", TRUST_FILE, "unverifiedReads", UNVERIFIED_READS);
+
     private final AbstractConfig values;
     private final String source;
+    private final Optional<TrustFile> trust;
 
-    /** Throws {@link ConfigException} for the first invalid setting. */
+    /** Reads the trust file. Throws {@link ConfigException} for the first invalid setting. */
     ConnectorSettings(Map<String, String> given) {
         for (ConfigValue value : validate(given).configValues()) {
             if (!value.errorMessages().isEmpty()) {
@@ -56,6 +65,24 @@ final class ConnectorSettings {
                 .filter(name -> values.getString(name) != null)
                 .findFirst()
                 .orElseThrow();
+        trust = Optional.ofNullable(values.getString(TRUST_FILE)).map(ConnectorSettings::loadTrust);
+    }
+
+    private static TrustFile loadTrust(String file) {
+        try {
+            return TrustFile.load(Path.of(file));
+        } catch (LedgerException | IllegalArgumentException e) {
+            throw new ConfigException(TRUST_FILE, file, e.getMessage());
+        }
+    }
+
+    /** Rewrites a message of the client, so that its remedy names a setting instead of a Java method. */
+    static String withSettingNames(String message) {
+        String rewritten = message;
+        for (Map.Entry<String, String> method : BY_BUILDER_METHOD.entrySet()) {
+            rewritten = rewritten.replace("RemoteLedger.Builder." + method.getKey(), "the setting " + method.getValue());
+        }
+        return rewritten;
     }
 
     static ConfigDef definition() {
@@ -83,6 +110,12 @@ final class ConnectorSettings {
                         each(ContractId::new),
                         Importance.HIGH,
                         "A contract whose events to publish.")
+                .define(
+                        UNVERIFIED_READS,
+                        ConfigDef.Type.BOOLEAN,
+                        false,
+                        Importance.LOW,
+                        "Whether to publish a log's entries without verifying their proofs.")
                 .define(
                         EVENTS,
                         ConfigDef.Type.LIST,
@@ -122,12 +155,18 @@ final class ConnectorSettings {
                         Importance.HIGH,
                         "The addresses of the ledger's gateways, such as https://ledger.example.org.")
                 .define(
+                        TRUST_FILE,
+                        ConfigDef.Type.STRING,
+                        null,
+                        Importance.HIGH,
+                        "The ledger's trust file, on each worker.")
+                .define(
                         CHAIN_ID,
                         ConfigDef.Type.STRING,
-                        ConfigDef.NO_DEFAULT_VALUE,
+                        null,
                         matching("[0-9a-fA-F]{64}", "a chain id has 64 hexadecimal digits"),
-                        Importance.HIGH,
-                        "The ledger's chain id.")
+                        Importance.LOW,
+                        "The ledger's chain id, instead of its trust file.")
                 .define(
                         KEY_FILE,
                         ConfigDef.Type.STRING,
@@ -189,7 +228,7 @@ final class ConnectorSettings {
         ConfigDef definition = definition();
         Map<String, ConfigValue> results = new LinkedHashMap<>(definition.validateAll(given));
         Predicate<String> isSet = name -> given.get(name) != null;
-        for (String name : List.of(GATEWAYS, CHAIN_ID, TOPIC, START_HEIGHT, EVENTS, HEARTBEAT_TOPIC)) {
+        for (String name : List.of(GATEWAYS, TOPIC, START_HEIGHT, EVENTS, HEARTBEAT_TOPIC, UNVERIFIED_READS)) {
             ConfigValue result = results.get(name);
             boolean isEmpty = result.value() == null
                     || (name.equals(GATEWAYS) && List.of().equals(result.value()));
@@ -197,15 +236,21 @@ final class ConnectorSettings {
                 result.addErrorMessage(name + " needs a value");
             }
         }
-        if (SOURCES.stream().filter(isSet).count() != 1) {
-            SOURCES.forEach(
-                    name -> results.get(name).addErrorMessage("set exactly one of " + String.join(", ", SOURCES)));
+        for (List<String> choice : List.of(List.of(TRUST_FILE, CHAIN_ID), SOURCES)) {
+            if (choice.stream().filter(isSet).count() != 1) {
+                choice.forEach(
+                        name -> results.get(name).addErrorMessage("set exactly one of " + String.join(", ", choice)));
+            }
         }
         if (isSet.test(KEY_FILE) != isSet.test(KEY_PASSPHRASE)) {
             results.get(KEY_FILE).addErrorMessage("set both " + KEY_FILE + " and " + KEY_PASSPHRASE + ", or neither");
         }
         if (isSet.test(EVENTS) && !isSet.test(CONTRACT)) {
             results.get(EVENTS).addErrorMessage(EVENTS + " applies only to " + CONTRACT);
+        }
+        if (isSet.test(UNVERIFIED_READS) && !isSet.test(LOG)) {
+            results.get(UNVERIFIED_READS)
+                    .addErrorMessage(UNVERIFIED_READS + " applies only to " + LOG + ", since events have no proofs");
         }
         if (isSet.test(START_HEIGHT) && isSet.test(LOG)) {
             results.get(START_HEIGHT)
@@ -236,7 +281,7 @@ final class ConnectorSettings {
     }
 
     private Hash chainId() {
-        return Hash.fromHex(values.getString(CHAIN_ID));
+        return trust.map(file -> file.checkpoint().chainId()).orElseGet(() -> Hash.fromHex(values.getString(CHAIN_ID)));
     }
 
     Feed feed() {
@@ -253,9 +298,13 @@ final class ConnectorSettings {
 
     /** Decrypts the key, which takes a moment. */
     RemoteLedger.Builder client() {
-        RemoteLedger.Builder builder = RemoteLedger.builder(chainId())
+        RemoteLedger.Builder builder = trust.map(RemoteLedger::builder)
+                .orElseGet(() -> RemoteLedger.builder(chainId()))
                 .gateways(values.getList(GATEWAYS).toArray(String[]::new))
                 .headers(parseHeaders(values.getPassword(HEADERS)));
+        if (values.getBoolean(UNVERIFIED_READS)) {
+            builder.unverifiedReads();
+        }
         return values.getString(KEY_FILE) == null ? builder : builder.signIn(key());
     }
 

@@ -155,9 +155,10 @@ public final class LedgerSourceTask extends SourceTask {
 
     /** After a {@link RetriableException} the worker polls again, which subscribes again from the offset. */
     private ConnectException explain(Throwable failure) {
+        String message = ConnectorSettings.withSettingNames(String.valueOf(failure.getMessage()));
         if ((failure instanceof GatewayException refusal && refusal.isRetryable())
                 || (failure instanceof BlocksPrunedException && feed.survivesPruning())) {
-            return new RetriableException(failure.getMessage(), failure);
+            return new RetriableException(message, failure);
         } else if (failure instanceof BlocksPrunedException pruned) {
             return new ConnectException(
                     "the gateways have pruned blocks that this connector has not published. Add a gateway that"
@@ -167,7 +168,7 @@ public final class LedgerSourceTask extends SourceTask {
         } else if (failure instanceof HistoryMismatchException) {
             return new ConnectException("the block of the offset is not in the chain; " + LOST_HISTORY, failure);
         }
-        return failure instanceof ConnectException own ? own : new ConnectException(failure.getMessage(), failure);
+        return failure instanceof ConnectException own ? own : new ConnectException(message, failure);
     }
 
     @Override

@@ -42,10 +42,13 @@ import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Retention;
 import org.tallystick.codec.JsonText;
+import org.tallystick.consensus.pow.PowEngine;
+import org.tallystick.consensus.pow.PowSettings;
 import org.tallystick.contract.Added;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.LogContract;
 import org.tallystick.crypto.KeyFile;
@@ -53,6 +56,8 @@ import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.model.Parameters;
+import org.tallystick.node.cluster.LocalCluster;
 
 /** Runs the task against a real node, and stores its offsets as a worker does. */
 @Tag("slow")
@@ -346,11 +351,96 @@ class LedgerSourceTaskTest {
         Map<String, String> settings = new HashMap<>(
                 Map.of("ledger.log", "audit", "ledger.gateways", closed.uri().toString()));
 
-        assertFails(start(settings), closed.uri().toString());
+        assertFails(start(settings), closed.uri().toString(), "the setting ledger.key.file");
         settings.putAll(Map.of("ledger.key.file", file.toString(), "ledger.key.passphrase", "open sesame"));
         assertThat(poll(start(settings), 1)).hasSize(1);
         settings.put("ledger.chain.id", Hash.ZERO.toString());
         assertFails(start(settings), closed.uri().toString());
+    }
+
+    @Test
+    void aReaderOfOnlyTheLogContractPublishesVerifiedEntries() throws Exception {
+        HttpGateway closed = HttpGateway.listen("127.0.0.1", 0);
+        node.close();
+        node = open("node", closed);
+        for (String scope : List.of("client", "contracts/log")) {
+            AccessContract.Holder reader = new AccessContract.Holder("reader", Town.id(Town.FAMILY), scope);
+            Town.decide(node, new AccessContract.Grant(reader, AccessContract.Terms.UNLIMITED));
+        }
+        log(node).append("first").join();
+        Path file = directory.resolve("reader.p12");
+        KeyFile.create(file, "account", Town.FAMILY, "open sesame".toCharArray());
+        Map<String, String> settings = Map.of(
+                "ledger.log", "audit",
+                "ledger.gateways", closed.uri().toString(),
+                "ledger.key.file", file.toString(),
+                "ledger.key.passphrase", "open sesame");
+
+        commit(poll(start(settings), 1).get(0));
+        log(node).append("second").join();
+
+        assertThat(poll(start(settings), 1))
+                .<Object>map(record -> member(record, "content"))
+                .containsExactly(Map.of("text", "second"));
+    }
+
+    @Test
+    void aTrustFileReplacesTheChainIdAndKeepsTheOffset() throws Exception {
+        log(node).append("first").join();
+        commit(poll(start("ledger.log", "audit"), 1).get(0));
+        log(node).append("second").join();
+        Path file = directory.resolve("copy.json");
+        Map<String, String> settings = Map.of("ledger.log", "audit", "ledger.trust.file", file.toString());
+
+        assertThatThrownBy(() -> start(settings)).hasMessageContainingAll("ledger.trust.file", "no trust file " + file);
+        node.trust().save(file);
+
+        assertThat(poll(start(settings), 1))
+                .<Object>map(record -> member(record, "content"))
+                .containsExactly(Map.of("text", "second"));
+    }
+
+    @Test
+    void aLogOnAnotherBranchThanTheTrustFileIsNotPublished() throws Exception {
+        log(node).append("3 lamps").join();
+        Path file = directory.resolve("copy.json");
+        node.trust().save(file);
+        HttpGateway other = HttpGateway.listen("127.0.0.1", 0).publicScope("");
+
+        try (Ledger rewritten = open("rewritten", other)) {
+            for (int entry = 0; entry < 5; entry++) {
+                log(rewritten).append("300 lamps").join();
+            }
+            String address = other.uri().toString();
+            assertFails(
+                    start("ledger.log", "audit", "ledger.gateways", address, "ledger.trust.file", file.toString()),
+                    address);
+        }
+    }
+
+    @Test
+    void aLogWithoutProofsIsPublishedOnlyAfterTheOptOut() throws Exception {
+        HttpGateway miners = HttpGateway.listen("127.0.0.1", 0).publicScope("");
+        Parameters parameters = Parameters.DEFAULT.toBuilder()
+                .engineSettings(PowSettings.of(1, 300, 10_000, 1_000).encode())
+                .build();
+        try (LocalCluster cluster = LocalCluster.in(directory.resolve("pow"))
+                .validators(1)
+                .engine(new PowEngine())
+                .genesis(genesis -> genesis.parameters(parameters).openNetwork())
+                .create()) {
+            Ledger miner = cluster.start(0, builder -> builder.service(miners));
+            miner.ready().join();
+            log(miner).append("first").join();
+            Map<String, String> settings = new HashMap<>(Map.of(
+                    "ledger.log", "audit",
+                    "ledger.gateways", miners.uri().toString(),
+                    "ledger.chain.id", miner.chainId().toString()));
+
+            assertFails(start(settings), "the setting ledger.unverified.reads");
+            settings.put("ledger.unverified.reads", "true");
+            assertThat(poll(start(settings), 1)).hasSize(1);
+        }
     }
 
     @Test
@@ -475,7 +565,9 @@ class LedgerSourceTaskTest {
     private LedgerSourceTask start(Map<String, String> own) {
         Map<String, String> settings = new HashMap<>(own);
         settings.computeIfAbsent("ledger.gateways", unused -> gateway.uri().toString());
-        settings.putIfAbsent("ledger.chain.id", node.chainId().toString());
+        if (!settings.containsKey("ledger.trust.file")) {
+            settings.putIfAbsent("ledger.chain.id", node.chainId().toString());
+        }
         settings.put("topic", "events");
         LedgerSourceTask task = new LedgerSourceTask();
         tasks.add(task);
