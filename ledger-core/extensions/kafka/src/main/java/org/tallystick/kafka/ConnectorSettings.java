@@ -45,9 +45,13 @@ final class ConnectorSettings {
 
     private static final List<String> SOURCES = List.of(LOG, STORE, CONTRACT);
 
-    /** The settings that correspond to the methods of the client's builder. */
+    /** The settings that replace the methods of the client's builder. */
     private static final Map<String, String> BY_BUILDER_METHOD =
-            Map.of("signIn", KEY_FILE, "checkpoint", TRUST_FILE, "unverifiedReads", UNVERIFIED_READS);
+            Map.of(
+                    "RemoteLedger.builder", TRUST_FILE,
+                    "RemoteLedger.Builder.acceptRecovery", TRUST_FILE,
+                    "RemoteLedger.Builder.signIn", KEY_FILE,
+                    "RemoteLedger.Builder.unverifiedReads()", UNVERIFIED_READS);
 
     private final AbstractConfig values;
     private final String source;
@@ -80,7 +84,7 @@ final class ConnectorSettings {
     static String withSettingNames(String message) {
         String rewritten = message;
         for (Map.Entry<String, String> method : BY_BUILDER_METHOD.entrySet()) {
-            rewritten = rewritten.replace("RemoteLedger.Builder." + method.getKey(), "the setting " + method.getValue());
+            rewritten = rewritten.replace(method.getKey(), "the setting " + method.getValue());
         }
         return rewritten;
     }

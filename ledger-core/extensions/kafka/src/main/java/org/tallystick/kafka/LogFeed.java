@@ -42,7 +42,9 @@ record LogFeed(RecordFactory records, String log) implements Feed {
     public Subscription subscribe(
             RemoteLedger ledger, Optional<Map<String, ?>> offset, Consumer<SourceRecord> listener) {
         Optional<Offset> last = offset.map(Offset::parse);
-        last.ifPresent(published -> requireEntry(ledger, published.index()));
+        long size = ledger.log(log).size().join(); // fails on an invalid proof, which a subscription would wait out
+        last.filter(published -> published.index() >= size)
+                .ifPresent(published -> requireEntry(ledger, published.index()));
         return ledger.log(log).subscribe(last.map(Offset::index).orElse(0L), entry -> {
             Offset at = Offset.of(entry);
             if (last.isEmpty() || at.index() > last.get().index()) {
@@ -56,9 +58,6 @@ record LogFeed(RecordFactory records, String log) implements Feed {
 
     /** A subscription would wait for a lost entry, and skip the new ones before its index. */
     private void requireEntry(RemoteLedger ledger, long index) {
-        if (ledger.log(log).size().join() > index) {
-            return;
-        }
         try {
             ledger.readBarrier().join(); // the gateway may only be behind
         } catch (CompletionException e) {

@@ -24,7 +24,11 @@ enum GatewayLie {
     SUBSTITUTED_PROOF(Effect.ALTERS_READ),
     /** Responds with an earlier proof of the same subject, which is not a query. */
     REPLAYED_PROOF(Effect.REPLAYS_READ),
-    /** Changes or removes a value in the proof of a query. */
+    /** Changes the result that comes with the valid proof of a query. */
+    ALTERED_RESULT_WITH_PROOF(Effect.ALTERS_READ),
+    /** Replaces the result that comes with the valid proof of a query with a revert. */
+    FORGED_REVERT_WITH_PROOF(Effect.ALTERS_READ),
+    /** Changes or removes a value in the proof of a query, and changes the result too. */
     ALTERED_QUERY_PROOF(Effect.ALTERS_READ),
     /** Responds with a valid, current proof of another query. */
     SUBSTITUTED_QUERY_PROOF(Effect.ALTERS_READ),

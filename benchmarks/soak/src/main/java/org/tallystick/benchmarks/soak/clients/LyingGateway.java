@@ -172,9 +172,10 @@ final class LyingGateway implements AutoCloseable {
     }
 
     private void onProofRequest(HttpExchange exchange, Bytes body) throws IOException, MalformedException {
-        ProofRequest request = WireCodec.readProofRequest(CanonicalReader.of(body));
+        ProofRequest request =
+                WireCodec.readQueryProofRequest(CanonicalReader.of(body)).proof();
         HttpResponse<byte[]> response = forward(exchange, body);
-        Optional<Proof> genuine = proofIn(response);
+        Optional<ReadForger.ProofResponse> genuine = proofIn(response);
         ReadForger.Prover prover =
                 other -> proofIn(forward(exchange, WireCodec.encode(out -> WireCodec.write(other, out))));
         lieOrRelay(
@@ -183,10 +184,16 @@ final class LyingGateway implements AutoCloseable {
                 response);
     }
 
-    private static Optional<Proof> proofIn(HttpResponse<byte[]> response) throws MalformedException {
-        return response.statusCode() == 200
-                        && WireCodec.readProofResult(contentOf(response)) instanceof ProofResult.Created created
-                ? Optional.of(created.proof())
+    private static Optional<ReadForger.ProofResponse> proofIn(HttpResponse<byte[]> response) throws MalformedException {
+        if (response.statusCode() != 200) {
+            return Optional.empty();
+        }
+        CanonicalReader in = contentOf(response);
+        ProofResult proof = WireCodec.readProofResult(in);
+        Optional<QueryResult> result =
+                in.remaining() == 0 ? Optional.empty() : Optional.of(WireCodec.readQueryResult(in));
+        return proof instanceof ProofResult.Created created
+                ? Optional.of(new ReadForger.ProofResponse(created.proof(), result))
                 : Optional.empty();
     }
 
@@ -232,7 +239,7 @@ final class LyingGateway implements AutoCloseable {
                         target.resolve(exchange.getRequestURI().toString()))
                 .timeout(TIMEOUT)
                 .method(exchange.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(body.toArray()));
-        for (String name : List.of(MIN_HEIGHT_HEADER, "content-type")) {
+        for (String name : List.of(MIN_HEIGHT_HEADER, WireCodec.WITH_RESULT_HEADER, "content-type")) {
             Optional.ofNullable(exchange.getRequestHeaders().getFirst(name))
                     .ifPresent(value -> request.header(name, value));
         }

@@ -29,12 +29,13 @@ import org.tallystick.proof.Proof;
  */
 final class ReadForger {
     /** Each kind of lie about a read is told for one in this many. */
-    private static final int READ_ODDS = 6;
+    private static final int READ_ODDS = 8;
 
+    private static final QueryResult REVERT = new QueryResult.Reverted("Forged", "a lie");
     private static final List<String> CONTRACTS = List.of(KeyValueContract.ID.name(), LogContract.ID.name());
 
     private final Map<PlainQuery, Seen<Bytes>> results = new ConcurrentHashMap<>();
-    private final Map<Subject, Seen<Proof>> proofs = new ConcurrentHashMap<>();
+    private final Map<Subject, Seen<ProofResponse>> proofs = new ConcurrentHashMap<>();
     private final Map<Class<?>, Subject> lastSubjects = new ConcurrentHashMap<>();
 
     /** A lie, and the content of the response that tells it. */
@@ -43,9 +44,12 @@ final class ReadForger {
     /** A query as a client has sent it. */
     record PlainQuery(String contract, Bytes body) {}
 
+    /** A proof, and the result that a gateway reports with the proof of a query. */
+    record ProofResponse(Proof proof, Optional<QueryResult> result) {}
+
     /** The honest gateway. */
     interface Prover {
-        Optional<Proof> prove(ProofRequest request) throws IOException, MalformedException;
+        Optional<ProofResponse> prove(ProofRequest request) throws IOException, MalformedException;
     }
 
     private record Seen<T>(T first, T last) {}
@@ -58,36 +62,48 @@ final class ReadForger {
         Optional<Bytes> earlier = exchange(results, query, genuine.value());
         BlockRef at = genuine.at();
         return switch (ThreadLocalRandom.current().nextInt(READ_ODDS)) {
-            case 0 ->
-                alter(query.contract(), genuine.value())
-                        .map(value -> forgery(GatewayLie.ALTERED_RESULT, new QueryResult.Answer(value, at)));
-            case 1 -> Optional.of(forgery(GatewayLie.FORGED_REVERT, new QueryResult.Reverted("Forged", "a lie")));
+            case 0 -> alter(query.contract(), genuine).map(result -> forgery(GatewayLie.ALTERED_RESULT, result));
+            case 1 -> Optional.of(forgery(GatewayLie.FORGED_REVERT, REVERT));
             case 2 -> earlier.map(value -> forgery(GatewayLie.REPLAYED_RESULT, new QueryResult.Answer(value, at)));
             default -> Optional.empty();
         };
     }
 
     /** Returns a replacement for a proof; empty to tell the truth. */
-    Optional<Forgery> forge(ProofRequest request, Proof genuine, Prover prover) throws IOException, MalformedException {
+    Optional<Forgery> forge(ProofRequest request, ProofResponse genuine, Prover prover)
+            throws IOException, MalformedException {
         Subject subject = request.subject();
         boolean isOfQuery = subject instanceof Subject.AnswerTo;
-        Optional<Proof> earlier = exchange(proofs, subject, genuine);
+        Optional<ProofResponse> earlier = exchange(proofs, subject, genuine);
         Subject other = lastSubjects.put(subject.getClass(), subject);
         int draw = ThreadLocalRandom.current().nextInt(READ_ODDS);
         if (draw == 0) {
             GatewayLie lie = isOfQuery ? GatewayLie.REPLAYED_QUERY_PROOF : GatewayLie.REPLAYED_PROOF;
-            return earlier.map(proof -> forgery(lie, proof));
+            return earlier.map(response -> forgery(lie, response));
         } else if (!isOfQuery && !(subject instanceof Subject.ValueOf)) {
             return Optional.empty();
         } else if (draw == 1) {
             GatewayLie lie = isOfQuery ? GatewayLie.ALTERED_QUERY_PROOF : GatewayLie.ALTERED_PROOF;
-            return alter(genuine).map(proof -> forgery(lie, proof));
+            return alter(genuine.proof())
+                    .map(proof -> forgery(lie, new ProofResponse(proof, alteredResult(subject, genuine))));
         } else if (draw == 2 && other != null && !other.equals(subject)) {
             GatewayLie lie = isOfQuery ? GatewayLie.SUBSTITUTED_QUERY_PROOF : GatewayLie.SUBSTITUTED_PROOF;
             return prover.prove(new ProofRequest(other, request.sinceEpoch(), request.links()))
-                    .map(proof -> forgery(lie, proof));
+                    .map(response -> forgery(lie, response));
+        } else if (draw == 3) {
+            return alteredResult(subject, genuine)
+                    .map(result -> forgery(GatewayLie.ALTERED_RESULT_WITH_PROOF, genuine.proof(), result));
+        } else if (draw == 4 && genuine.result().isPresent()) {
+            return Optional.of(forgery(GatewayLie.FORGED_REVERT_WITH_PROOF, genuine.proof(), REVERT));
         }
         return Optional.empty();
+    }
+
+    private static Optional<QueryResult> alteredResult(Subject subject, ProofResponse genuine) {
+        return subject instanceof Subject.AnswerTo query
+                        && genuine.result().orElse(REVERT) instanceof QueryResult.Answer answer
+                ? alter(query.contract().name(), answer)
+                : Optional.empty();
     }
 
     /** Remembers a response, and returns an earlier one that differs from it. */
@@ -120,6 +136,10 @@ final class ReadForger {
         return draw == 3 ? Stream.empty() : Stream.of(new Claim.Held(row.space(), row.key(), value, row.proof()));
     }
 
+    private static Optional<QueryResult> alter(String contract, QueryResult.Answer genuine) {
+        return alter(contract, genuine.value()).map(value -> new QueryResult.Answer(value, genuine.at()));
+    }
+
     /**
      * Returns an encoded row or result with a value that the ledger never has; empty if there is no value in it. The checker would
      * take a value that the ledger has later for evidence of a final block.
@@ -143,7 +163,14 @@ final class ReadForger {
         return new Forgery(lie, out -> WireCodec.write(result, out));
     }
 
-    private static Forgery forgery(GatewayLie lie, Proof proof) {
-        return new Forgery(lie, out -> WireCodec.write(new ProofResult.Created(proof), out));
+    private static Forgery forgery(GatewayLie lie, Proof proof, QueryResult result) {
+        return forgery(lie, new ProofResponse(proof, Optional.of(result)));
+    }
+
+    private static Forgery forgery(GatewayLie lie, ProofResponse response) {
+        return new Forgery(lie, out -> {
+            WireCodec.write(new ProofResult.Created(response.proof()), out);
+            response.result().ifPresent(result -> WireCodec.write(result, out));
+        });
     }
 }

@@ -89,8 +89,8 @@ enum SeededBug {
         SoakNetwork network = group.network();
         return switch (this) {
             case TRUSTS_RECEIPTS -> group.builder(List.of(network.liar())).trustGateways();
-            case TRUSTS_REFUSALS, ACCEPTS_OLD_PROOFS -> group.builder(List.of(network.liar()));
-            case TRUSTS_ALTERED_READS, TRUSTS_REPLAYED_READS ->
+            case TRUSTS_REFUSALS -> group.builder(List.of(network.liar()));
+            case ACCEPTS_OLD_PROOFS, TRUSTS_ALTERED_READS, TRUSTS_REPLAYED_READS ->
                 group.builder(List.of(network.liar())).unverifiedReads();
             case LOCAL_BARRIER, IGNORES_TOKENS ->
                 group.builder(List.of(network.gateways().get(SoakNetwork.FIRST_VICTIM)))

@@ -30,9 +30,9 @@ class LyingGatewayTest {
             List.of(SeededBug.TRUSTS_ALTERED_READS, SeededBug.TRUSTS_REPLAYED_READS, SeededBug.ACCEPTS_OLD_PROOFS);
 
     /** The lies are random, and a few rounds have them all. */
-    private static final int MAX_ROUNDS = 30;
+    private static final int MAX_ROUNDS = 15;
 
-    private static final int READS_PER_ROUND = 40;
+    private static final int READS_PER_ROUND = 50;
 
     private final Map<GatewayLie, Long> lies = new ConcurrentHashMap<>();
 
