@@ -64,7 +64,7 @@ class LyingGatewayTest {
                     .allSatisfy(outcomes -> assertThat(outcomes).containsOnlyKeys("ok", "fail"));
             assertThat(new ClientsReport(checker, lies).fields())
                     .extractingByKeys("altered_reads", "replayed_reads", "verified_reads_through_liar")
-                    .doesNotContain(0L, null);
+                    .allSatisfy(count -> assertThat((Long) count).isPositive());
         }
     }
 
