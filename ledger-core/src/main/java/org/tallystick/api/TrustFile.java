@@ -44,7 +44,8 @@ public record TrustFile(Genesis genesis, Checkpoint checkpoint, List<String> pee
                     "the checkpoint belongs to the ledger " + checkpoint.chainId() + ", not " + first.chainId());
         }
         if (first.trust().isPresent() && checkpoint.trust().isEmpty()) {
-            throw new IllegalArgumentException("the checkpoint has no trusting period, which a ledger with staking needs");
+            throw new IllegalArgumentException(
+                    "the checkpoint has no trusting period, which a ledger with staking needs");
         }
     }
 

@@ -71,9 +71,11 @@ record ExportPage(BlockHeader header, List<Hash> link, long number, List<Run> ru
             CanonicalReader key = CanonicalReader.of(row.key());
             if (key.take(prefix)) {
                 Segment segment = CONTRACT.segments().decode(row.value().orElseThrow());
-                Claim.Held entries = rows.get(CONTRACT.entries().stateKey(new LogContract.Position(log, segment.index())));
+                Claim.Held entries =
+                        rows.get(CONTRACT.entries().stateKey(new LogContract.Position(log, segment.index())));
                 if (entries != null) {
-                    sources.add(new Source(key.i64("segment"), segment, row, entries.value().orElseThrow()));
+                    sources.add(new Source(
+                            key.i64("segment"), segment, row, entries.value().orElseThrow()));
                 }
             }
         }
@@ -150,13 +152,15 @@ record ExportPage(BlockHeader header, List<Hash> link, long number, List<Run> ru
             runs.add(readRun(range, CONTRACT.segments().decode(row), hasher, in, start));
         }
         if (!Multiproof.root(rows, in).equals(header.stateRoot())) {
-            throw new MalformedException("its " + count + " segments are not those of the log in block " + header.height());
+            throw new MalformedException(
+                    "its " + count + " segments are not those of the log in block " + header.height());
         }
         in.end("the page");
         return new ExportPage(header, link, number, runs);
     }
 
-    private static Run readRun(ExportedRange range, Segment segment, SaltedLeaves hasher, CanonicalReader in, long start)
+    private static Run readRun(
+            ExportedRange range, Segment segment, SaltedLeaves hasher, CanonicalReader in, long start)
             throws MalformedException {
         if (segment.count() < 1
                 || segment.count() > LogContract.MAX_BATCH_SIZE

@@ -72,7 +72,8 @@ final class ExportReader implements Closeable {
                                     HeaderCodec.hash(before), new Proof.Ancestor(before, page.link()), page.header()),
                     "its block does not descend from that of the previous page");
             require(
-                    page.number() == previous.get().number() + previous.get().runs().size(),
+                    page.number()
+                            == previous.get().number() + previous.get().runs().size(),
                     "it begins with entry " + first);
         }
         long expected = previous.isEmpty() ? first : nextIndex;

@@ -31,7 +31,13 @@ record ExportedRange(String log, long from, long to) {
     }
 
     Bytes toBytes() {
-        return new CanonicalWriter(MAX_BYTES).raw(MAGIC).u8(VERSION).text(log).u64(from).u64(to).toBytes();
+        return new CanonicalWriter(MAX_BYTES)
+                .raw(MAGIC)
+                .u8(VERSION)
+                .text(log)
+                .u64(from)
+                .u64(to)
+                .toBytes();
     }
 
     static ExportedRange read(CanonicalReader in) throws MalformedException {
@@ -40,7 +46,8 @@ record ExportedRange(String log, long from, long to) {
         }
         in.version("export", VERSION);
         return in.part(
-                "range", part -> new ExportedRange(part.text("log", StoreRecords.MAX_NAME), part.u64("from"), part.u64("to")));
+                "range",
+                part -> new ExportedRange(part.text("log", StoreRecords.MAX_NAME), part.u64("from"), part.u64("to")));
     }
 
     boolean contains(long index) {

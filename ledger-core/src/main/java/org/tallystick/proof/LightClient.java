@@ -258,7 +258,8 @@ public final class LightClient {
     private Verified verifyFromGenesis(Proof proof) throws InvalidProofException {
         Checkpoint genesis = options.genesis.orElseThrow();
         BlockHeader attested = proof.attested();
-        BlockHeader first = proof.steps().isEmpty() ? attested : proof.steps().get(0).last();
+        BlockHeader first =
+                proof.steps().isEmpty() ? attested : proof.steps().get(0).last();
         require(
                 !first.chainId().equals(genesis.chainId())
                         || first.configHash().equals(ConfigCodec.hash(genesis.config())),
@@ -299,14 +300,18 @@ public final class LightClient {
 
     /** Whether a block is known to be final without its certificate. Rejects one that the verifier's own chain contradicts. */
     private boolean isKnown(BlockHeader header) throws InvalidProofException {
-        Optional<Hash> known = header.height() == trusted.height() && !trusted.block().equals(Hash.ZERO)
-                ? Optional.of(trusted.block())
-                : options.chain.apply(header.height());
+        Optional<Hash> known =
+                header.height() == trusted.height() && !trusted.block().equals(Hash.ZERO)
+                        ? Optional.of(trusted.block())
+                        : options.chain.apply(header.height());
         if (known.isEmpty() || !header.chainId().equals(trusted.chainId())) {
             return false;
         }
         Hash hash = HeaderCodec.hash(header);
-        require(hash.equals(known.get()), Reason.CONTRADICTION, ProofCheck.twoBlocks(header.height(), hash, known.get()));
+        require(
+                hash.equals(known.get()),
+                Reason.CONTRADICTION,
+                ProofCheck.twoBlocks(header.height(), hash, known.get()));
         return true;
     }
 
@@ -372,7 +377,8 @@ public final class LightClient {
     }
 
     private LightClient withoutMemory(Checkpoint checkpoint) {
-        return new LightClient(checkpoint, options.with(changed -> changed.requiresContinuity = false), new VerifiedBlocks());
+        return new LightClient(
+                checkpoint, options.with(changed -> changed.requiresContinuity = false), new VerifiedBlocks());
     }
 
     /** Supplies epoch proofs, from a node or a gateway. */

@@ -85,7 +85,9 @@ public final class LogExport {
 
         Optional<Period> period(long logSize, BlockHeader attested) {
             Instant now = Instant.ofEpochMilli(attested.timestamp()).plusMillis(1);
-            Instant since = range.from() == 0 ? Instant.EPOCH : before.map(time -> time.plusMillis(1)).orElse(now);
+            Instant since = range.from() == 0
+                    ? Instant.EPOCH
+                    : before.map(time -> time.plusMillis(1)).orElse(now);
             Instant until = range.to() == logSize ? now : after.orElse(Instant.EPOCH);
             return since.isBefore(until) ? Optional.of(new Period(since, until)) : Optional.empty();
         }
@@ -220,7 +222,10 @@ public final class LogExport {
                 kept.chainId().equals(head.chainId()),
                 Reason.OTHER_LEDGER,
                 "the head belongs to the ledger " + kept.chainId() + ", not " + head.chainId());
-        require(kept.log().equals(log()), Reason.BAD_CLAIM, "the head belongs to the log " + kept.log() + ", not " + log());
+        require(
+                kept.log().equals(log()),
+                Reason.BAD_CLAIM,
+                "the head belongs to the log " + kept.log() + ", not " + log());
         require(
                 kept.to() <= logSize,
                 Reason.CONTRADICTION,

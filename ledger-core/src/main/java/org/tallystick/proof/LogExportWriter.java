@@ -86,11 +86,13 @@ public final class LogExportWriter {
     private CompletableFuture<Proof> requestPage(long next, long end) {
         long[] links = previous.stream().mapToLong(BlockHeader::height).toArray();
         return next < end
-                ? source.prove(new LogContract.Read(range.log(), next, (int) Math.min(PAGE_SIZE, end - next)), epoch, links)
+                ? source.prove(
+                        new LogContract.Read(range.log(), next, (int) Math.min(PAGE_SIZE, end - next)), epoch, links)
                 : source.prove(new LogContract.SizeOf(range.log()), 0, links);
     }
 
     private static void writeFrame(Bytes frame, OutputStream out) throws IOException {
-        out.write(new CanonicalWriter(Integer.BYTES + frame.size()).bytes32(frame).toArray());
+        out.write(
+                new CanonicalWriter(Integer.BYTES + frame.size()).bytes32(frame).toArray());
     }
 }

@@ -94,7 +94,9 @@ public record LogHead(Hash chainId, String log, long from, long to, Hash digest)
                 if (first < end) {
                     Segment segment = run.segment();
                     CanonicalWriter out = new CanonicalWriter(Hash.SIZE * (int) (3 + end - first));
-                    out.u64(first).u32((int) (end - first)).hash(segment.sender().hash());
+                    out.u64(first)
+                            .u32((int) (end - first))
+                            .hash(segment.sender().hash());
                     out.i64(segment.time().toEpochMilli()).hash(segment.transaction());
                     run.items()
                             .subList((int) (first - run.first()), (int) (end - run.first()))

@@ -142,9 +142,11 @@ class LongRangeAttackIT {
     private void attackBothClients(long realHeight) throws Exception {
         Bytes real = fetchProof(honest, realHeight);
         Bytes forged = fetchProof(hostile, 1);
-        LightClient asleep = LightClient.of(genesis, new BftEngine()::finalityVerifier).acceptingOneSigner();
+        LightClient asleep =
+                LightClient.of(genesis, new BftEngine()::finalityVerifier).acceptingOneSigner();
         Instant end = asleep.trusted().expiry().orElseThrow();
-        LightClient misled = LightClient.of(genesis, new BftEngine()::finalityVerifier).acceptingOneSigner();
+        LightClient misled =
+                LightClient.of(genesis, new BftEngine()::finalityVerifier).acceptingOneSigner();
         assertThat(misled.at(end.minusMillis(1)).verify(forged))
                 .as("only the period and the checkpoint speak against it")
                 .isInstanceOf(VerificationResult.Verified.class);

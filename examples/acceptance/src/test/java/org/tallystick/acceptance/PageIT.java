@@ -381,9 +381,9 @@ class PageIT extends InBrowser {
         assertThat(own.waitForDownload(() -> press(own, "Download")).path()).hasSize(2_500_000);
         Bytes receipt = Bytes.wrap(Files.readAllBytes(
                 own.waitForDownload(() -> press(own, "Download the receipt")).path()));
-        assertThat(ErasureReceipts.in((VerificationResult.Verified)
-                        ledger.trust().lightClient(new BftEngine()::finalityVerifier)
-                                .verify(receipt)))
+        assertThat(ErasureReceipts.in((VerificationResult.Verified) ledger.trust()
+                        .lightClient(new BftEngine()::finalityVerifier)
+                        .verify(receipt)))
                 .isPresent();
         see(as(FOUNDATION), "Erasure order 1 was given by a decision");
     }

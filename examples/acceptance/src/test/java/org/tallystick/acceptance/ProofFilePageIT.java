@@ -37,7 +37,9 @@ class ProofFilePageIT extends InBrowser {
     }
 
     private TallystickBuilder node(String name) {
-        return Tallystick.builder(directory.resolve(name)).gateway("127.0.0.1:0").setting("gateway.public", "all");
+        return Tallystick.builder(directory.resolve(name))
+                .gateway("127.0.0.1:0")
+                .setting("gateway.public", "all");
     }
 
     private static Proof order(Tallystick ledger, String text) {
@@ -50,7 +52,8 @@ class ProofFilePageIT extends InBrowser {
     }
 
     private static void check(Page page, Proof proof, String verdict) {
-        page.setInputFiles("[type=file]", new FilePayload("a.proof", "", proof.toBytes().toArray()));
+        page.setInputFiles(
+                "[type=file]", new FilePayload("a.proof", "", proof.toBytes().toArray()));
         page.click("main form button");
         see(page, verdict);
     }

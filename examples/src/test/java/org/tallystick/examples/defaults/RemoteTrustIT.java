@@ -72,7 +72,8 @@ class RemoteTrustIT {
     }
 
     private RemoteLedger connect(RemoteLedger.Builder builder, Tallystick... nodes) {
-        Stream.of(nodes).forEach(node -> builder.gateways(List.of(node.gatewayUri().orElseThrow())));
+        Stream.of(nodes)
+                .forEach(node -> builder.gateways(List.of(node.gatewayUri().orElseThrow())));
         return keep(builder.signIn(key).connect());
     }
 
@@ -113,18 +114,24 @@ class RemoteTrustIT {
     void aLedgerIsReadAtTheEndOfAnEpochAndItsProofsStartAtTheGenesis() {
         TrustFile atTheEnd = grown.trust();
         Proof head = grown.prove(ProofRequest.epochs()).join().resultOrThrow();
-        assertThat(head.attested().nextConfigHash()).isNotEqualTo(head.attested().configHash());
+        assertThat(head.attested().nextConfigHash())
+                .isNotEqualTo(head.attested().configHash());
         RemoteLedger client = connect(RemoteLedger.builder(atTheEnd), grown);
 
         assertThat(firstOrder(client)).isEqualTo("3 lamps");
-        assertThat(client.log("orders").prove(0).join().verify(client.lightClient()).text())
+        assertThat(client.log("orders")
+                        .prove(0)
+                        .join()
+                        .verify(client.lightClient())
+                        .text())
                 .isEqualTo("3 lamps");
         assertThat(client.trust()).isEqualTo(atTheEnd);
 
         grown.log("orders").append("a table").join();
         LightClient ofGenesis = LightClient.of(grown.genesis(), new BftEngine()::finalityVerifier)
                 .acceptingOneSigner();
-        assertThat(client.log("orders").prove(1).join().verify(ofGenesis).text()).isEqualTo("a table");
+        assertThat(client.log("orders").prove(1).join().verify(ofGenesis).text())
+                .isEqualTo("a table");
         assertThat(client.trust().checkpoint().block()).isEqualTo(grown.head().hash());
     }
 }

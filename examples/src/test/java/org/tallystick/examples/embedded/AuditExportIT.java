@@ -128,7 +128,13 @@ class AuditExportIT {
                 .collect(Collectors.joining(File.pathSeparator));
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         ProcessBuilder command = new ProcessBuilder(
-                java, "-Xmx256m", "-Dexport.entries=" + ENTRIES, "-cp", classPath, main.getName(), directory.toString());
+                java,
+                "-Xmx256m",
+                "-Dexport.entries=" + ENTRIES,
+                "-cp",
+                classPath,
+                main.getName(),
+                directory.toString());
         Programs.Ended ended = Programs.attempt(command, Duration.ofMinutes(15));
         ended.output().lines().filter(line -> line.startsWith("rate: ")).forEach(System.out::println);
         assertThat(ended.code()).as(ended.output()).isZero();

@@ -93,7 +93,8 @@ class FormerAuthorityIT {
                 prover.prove(request).join().resultOrThrow().toBytes().toArray());
         StringWriter text = new StringWriter();
         String[] words = Stream.concat(
-                        Stream.of("check-proof", proof.toString(), "--trust", genesis.toString(), "--accept-one-signer"),
+                        Stream.of(
+                                "check-proof", proof.toString(), "--trust", genesis.toString(), "--accept-one-signer"),
                         Stream.of(options))
                 .toArray(String[]::new);
         int code = TallystickCli.run(text, text, words);

@@ -478,7 +478,8 @@ class GovernedLedgerIT {
                 .satisfies(e -> assertThat(e.reason()).contains(new AccessContract.Stopped("leak", tomorrow)));
         call(shop, new Refund(payment, Quantity.cents(1_000)));
         var spendable = new Spendable(SCHEME, tomorrow);
-        var verified = (VerificationResult.Verified) ledger.trust().lightClient(new BftEngine()::finalityVerifier)
+        var verified = (VerificationResult.Verified) ledger.trust()
+                .lightClient(new BftEngine()::finalityVerifier)
                 .verify(cluster.node(1).prove(spendable).get().resultOrThrow());
         assertThat(verified.answer(new Entitlement(), spendable).cents()).isEqualTo(Amount.of(22_000));
         ofDelft.call(new AccessContract.Resume(new AccessContract.Veto("entitlement", "delft")))

@@ -150,7 +150,8 @@ class PrunedLogIT {
         LogExport.verify("audit", file, node.trust().lightClient(new BftEngine()::finalityVerifier))
                 .forEach(entry -> texts.add(entry.text()));
         assertThat(texts)
-                .isEqualTo(IntStream.range(0, ENTRIES).mapToObj(PrunedLogIT::text).toList());
+                .isEqualTo(
+                        IntStream.range(0, ENTRIES).mapToObj(PrunedLogIT::text).toList());
     }
 
     private static void assertWatchedUpToANewBatch(Ledger node, AppendOnlyLog writer) {

@@ -90,7 +90,8 @@ record GatewayCall<T>(
 
     /** Returns a copy of a POST request with one header of its own. */
     GatewayCall<T> withHeader(String name, String value) {
-        Optional<Payload> payload = content.map(body -> new Payload(body.mediaType(), body.bytes(), Map.of(name, value)));
+        Optional<Payload> payload =
+                content.map(body -> new Payload(body.mediaType(), body.bytes(), Map.of(name, value)));
         return new GatewayCall<>(path, payload, maxBytes, decoder, isConclusive, onFailure);
     }
 

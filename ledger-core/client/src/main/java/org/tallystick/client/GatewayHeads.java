@@ -76,8 +76,8 @@ final class GatewayHeads {
                 && heightOf(one) >= end.last().height()
                 && !one.proof().attested().equals(end.last());
         boolean endsElsewhere = one.proof().steps().stream()
-                .anyMatch(step ->
-                        step.next().epoch() == epoch + 1 && !step.last().equals(end.last()));
+                .anyMatch(
+                        step -> step.next().epoch() == epoch + 1 && !step.last().equals(end.last()));
         if (outlasts || endsElsewhere) {
             throw GatewayException.fork("epoch " + epoch + " ends with block "
                     + end.last().height() + " on one, and not on the one with block " + heightOf(one));

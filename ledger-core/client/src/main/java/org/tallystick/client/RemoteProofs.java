@@ -173,7 +173,9 @@ final class RemoteProofs {
 
     private static GatewayException unverifiable(String why) {
         return new GatewayException(
-                GatewayException.UNVERIFIABLE, "the client sends no write whose outcome it cannot verify: " + why, false);
+                GatewayException.UNVERIFIABLE,
+                "the client sends no write whose outcome it cannot verify: " + why,
+                false);
     }
 
     /** Moves the checkpoint to a gateway's latest block, unless that is under way. */
@@ -319,7 +321,8 @@ final class RemoteProofs {
                 ? request.linking(history.height() - 1, history.height())
                 : request;
         return requireVerifiableReads()
-                .thenCompose(ready -> wanted.sinceEpoch() > checkpoint().config().epoch() ? followEpochs() : DONE)
+                .thenCompose(
+                        ready -> wanted.sinceEpoch() > checkpoint().config().epoch() ? followEpochs() : DONE)
                 .thenCompose(ready -> fetch(wanted))
                 .thenApply(CheckedProof::result);
     }
@@ -334,9 +337,7 @@ final class RemoteProofs {
 
     /** Only a proof of state can be out of date. */
     private IfStale ifStale(ProofRequest request) {
-        return isOfState(request.subject()) && !session.settings().allowsStaleReads()
-                ? IfStale.FAIL
-                : IfStale.PROCEED;
+        return isOfState(request.subject()) && !session.settings().allowsStaleReads() ? IfStale.FAIL : IfStale.PROCEED;
     }
 
     static GatewayCall<ProofResult> unverified(String path, Bytes body) {
@@ -395,16 +396,19 @@ final class RemoteProofs {
         LightClient client = current();
         GatewayHeads heads = new GatewayHeads(links -> askAll(client, links).thenApply(RemoteProofs::verifiedIn));
         return askAll(client, List.of())
-                .thenCompose(answers -> heads.highest(verifiedIn(answers)).thenCompose(highest -> highest.map(this::join)
-                        .orElse(DONE)
-                        .handle((joined, unlinked) -> unlinked == null)
-                        .thenCompose(isJoined -> {
-                            if (isJoined && highest.filter(RemoteProofs::mayHaveNextPage).isPresent()) {
-                                return advanceToHighestHead();
-                            }
-                            hasAskedAll = isJoined && !answers.isEmpty();
-                            return DONE;
-                        })));
+                .thenCompose(answers -> heads.highest(verifiedIn(answers))
+                        .thenCompose(highest -> highest.map(this::join)
+                                .orElse(DONE)
+                                .handle((joined, unlinked) -> unlinked == null)
+                                .thenCompose(isJoined -> {
+                                    if (isJoined
+                                            && highest.filter(RemoteProofs::mayHaveNextPage)
+                                                    .isPresent()) {
+                                        return advanceToHighestHead();
+                                    }
+                                    hasAskedAll = isJoined && !answers.isEmpty();
+                                    return DONE;
+                                })));
     }
 
     private static List<Verified> verifiedIn(List<CheckedProof> answers) {
@@ -467,7 +471,8 @@ final class RemoteProofs {
         long head = context.envelope().head().height();
         if (isOfState(subject) && head < newest.height()) {
             throw AttemptFailure.unfinished(
-                    AttemptFailure.BEHIND, "it is at block " + head + ", and the client has verified " + newest.height());
+                    AttemptFailure.BEHIND,
+                    "it is at block " + head + ", and the client has verified " + newest.height());
         } else if (result instanceof ProofResult.NotFinalYet
                 && head == client.trusted().height()) {
             emptyEpochAfter = head;
@@ -631,9 +636,12 @@ final class RemoteProofs {
     private VerificationResult verifyEpochEnd(Proof proof, LightClient client) {
         Checkpoint trusted = client.trusted();
         LedgerConfig ending = Stream.concat(
-                        Stream.of(trusted.config(), session.description().genesis().config()),
+                        Stream.of(
+                                trusted.config(),
+                                session.description().genesis().config()),
                         proof.steps().stream().map(EpochTransition::next))
-                .filter(config -> ConfigCodec.hash(config).equals(proof.attested().configHash()))
+                .filter(config ->
+                        ConfigCodec.hash(config).equals(proof.attested().configHash()))
                 .findFirst()
                 .orElse(trusted.config());
         VerificationResult verdict = client.movedTo(
@@ -654,7 +662,8 @@ final class RemoteProofs {
 
     private Bytes epochProof(long epoch) throws IOException {
         try {
-            return session.forApplication(() -> fetchUnverified(ProofRequest.epochs().since(epoch)))
+            return session.forApplication(
+                            () -> fetchUnverified(ProofRequest.epochs().since(epoch)))
                     .join()
                     .resultOrThrow()
                     .toBytes();

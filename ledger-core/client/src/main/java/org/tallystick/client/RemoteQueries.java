@@ -170,8 +170,8 @@ final class RemoteQueries {
             int protocol = verified.checkpoint().config().parameters().protocol();
             QueryReplay replay = QueryReplay.of(query, reader, codecs, VerifiedState.of(verified, protocol));
             BlockHeader header = verified.proof().subject();
-            boolean mayBeRaised = protocol < Parameters.MAX_PROTOCOL
-                    && !header.configHash().equals(header.nextConfigHash());
+            boolean mayBeRaised =
+                    protocol < Parameters.MAX_PROTOCOL && !header.configHash().equals(header.nextConfigHash());
             return mayBeRaised && reported.isPresent() && !replay.matches(reported.get())
                     ? QueryReplay.of(query, reader, codecs, VerifiedState.of(verified, Parameters.MAX_PROTOCOL))
                     : replay;
@@ -275,6 +275,9 @@ final class RemoteQueries {
             Optional<RecordContract> outdated = replay.contracts().stream()
                     .filter(contract -> contract.version() != activeVersionOf(contract))
                     .findFirst();
+            if (outdated.isEmpty() && replay.isBuiltIn()) {
+                return failure; // a built-in version has one behaviour, so the gateway is wrong
+            }
             RecordContract own = outdated.orElse(replay.contracts().get(0));
             String versions = "the client has version " + own.version() + " of " + own.id()
                     + ", the ledger has version " + activeVersionOf(own) + ", and their results differ";

@@ -312,8 +312,9 @@ abstract class LedgerClientContract {
             assertThat(reverted.reason()).contains(new Grants.NoGrant(-7));
             assertThat(reverted.text(Locale.forLanguageTag("nl"))).isEqualTo("Er is geen toekenning -7.");
         });
-        assertOutOfResources(
-                client.query(new Grants.Endless()).handle((count, failure) -> failure.getCause()).join());
+        assertOutOfResources(client.query(new Grants.Endless())
+                .handle((count, failure) -> failure.getCause())
+                .join());
     }
 
     @Test

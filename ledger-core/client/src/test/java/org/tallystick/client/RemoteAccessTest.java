@@ -175,7 +175,8 @@ class RemoteAccessTest extends RemoteFixture {
         BoundedHttp http = new BoundedHttp("test", 1 << 20, Duration.ofMinutes(1));
         byte[] forged = WireCodec.encode(out -> WireCodec.write(search, out)).toArray();
 
-        assertThat(refusalOf(keep(builder(proxy.uri()).unverifiedReads().connect()).query(new Grants.Find(1))::join))
+        assertThat(refusalOf(
+                        keep(builder(proxy.uri()).unverifiedReads().connect()).query(new Grants.Find(1))::join))
                 .hasMessageContaining("not the query");
         assertThat(http.post(first.uri().resolve("/v1/encoded/sequence-proofs"), "application/octet-stream", forged)
                         .status())

@@ -23,7 +23,6 @@ import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.Town;
 import org.tallystick.internal.client.remote.WireCodec;
 import org.tallystick.model.AccountId;
-import org.tallystick.proof.VerificationResult.Verified;
 
 /** Verified queries of an application's contracts: readers, scopes, reverts, nested queries and releases. */
 class VerifiedQueriesTest extends RemoteFixture {
@@ -159,8 +158,8 @@ class VerifiedQueriesTest extends RemoteFixture {
         node.account(FAMILY).call(new Diary.Write(7)).join();
         RemoteLedger owner = keep(builder(first.uri()).signIn(FAMILY).connect());
         RemoteLedger other = keep(builder(first.uri()).signIn(MUNICIPALITY).connect());
-        Throwable embedded = catchThrowable(
-                node.state().asReader(Town.id(MUNICIPALITY)).query(new Diary.Own())::join);
+        Throwable embedded =
+                catchThrowable(node.state().asReader(Town.id(MUNICIPALITY)).query(new Diary.Own())::join);
 
         assertThat(owner.query(new Diary.Own()).join()).isEqualTo(7);
         assertThat(owner.query(new Diary.Readers()).join()).containsExactly(true, false);
@@ -184,7 +183,8 @@ class VerifiedQueriesTest extends RemoteFixture {
                     WireCodec.write(new QueryResult.Reverted("REVERTED", "a lie"), out);
                 }));
 
-        assertThat(refusalOf(connect(liar.uri()).query(new Grants.Find(1))::join).reason())
+        assertThat(refusalOf(connect(liar.uri()).query(new Grants.Find(1))::join)
+                        .reason())
                 .isEqualTo("INVALID_RESPONSE");
         assertThat(connect(liar.uri(), first.uri()).query(new Grants.Find(1)).join())
                 .contains(grant(1));

@@ -30,7 +30,8 @@ class VerifiedReadsAcrossRulesTest extends RemoteFixture {
         first.publicScope("");
         open(Town.node(
                 directory,
-                genesis -> genesis.protocol(protocol).contract(LogContract.ID, 1).contract(KeyValueContract.ID, 1)));
+                genesis ->
+                        genesis.protocol(protocol).contract(LogContract.ID, 1).contract(KeyValueContract.ID, 1)));
         RemoteLedger client = connect(first.uri());
         List<Query<?>> queries = List.of(
                 new LogContract.AccessTo("orders"),
@@ -72,8 +73,9 @@ class VerifiedReadsAcrossRulesTest extends RemoteFixture {
                         .map(key -> RecoveryCertificate.sign(statement, node.chainId(), Town.key(key)))
                         .toList());
         node.governance().recover(certificate).join().resultOrThrow();
-        RemoteLedger accepting = keep(
-                builder(first.uri()).acceptRecovery(statement.id(node.chainId())).connect());
+        RemoteLedger accepting = keep(builder(first.uri())
+                .acceptRecovery(statement.id(node.chainId()))
+                .connect());
         Grants.Find find = new Grants.Find(1);
 
         GatewayException early = refusalOf(accepting.query(find)::join);

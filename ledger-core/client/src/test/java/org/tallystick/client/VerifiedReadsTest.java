@@ -99,7 +99,8 @@ class VerifiedReadsTest extends RemoteFixture {
             assertThat(refusalOf(() -> lamps(connect(proxy.uri()))).reason()).isEqualTo("INVALID_RESPONSE");
             assertThat(lamps(connect(proxy.uri(), second.uri()))).isEqualTo("125");
         }
-        assertThat(lamps(keep(builder(proxy.uri()).unverifiedReads().connect()))).isEqualTo("999");
+        assertThat(lamps(keep(builder(proxy.uri()).unverifiedReads().connect())))
+                .isEqualTo("999");
     }
 
     @Test
@@ -251,7 +252,11 @@ class VerifiedReadsTest extends RemoteFixture {
         Proof history = client.prove(ProofRequest.history(2)).join().resultOrThrow();
         log.append("f").join();
 
-        assertThat(client.log("orders").prove(5).join().verify(client.lightClient()).text())
+        assertThat(client.log("orders")
+                        .prove(5)
+                        .join()
+                        .verify(client.lightClient())
+                        .text())
                 .isEqualTo("f");
         assertThat(early.verify(history)).isInstanceOf(Verified.class);
         assertThat(client.lightClient().verify(history)).isInstanceOf(Verified.class);

@@ -37,7 +37,9 @@ final class ExportCases {
         List<Bytes> exports = List.of(export(sample, 0, 6, 0), export(sample, 1, 5, 0), export(sample, 3, 4, 1));
         LightClient verifier = sample.lightClient().acceptingOneSigner();
         Path file = Files.createTempFile(Path.of("target"), "export", "");
-        LogExport.verify(LOG, Files.write(file, exports.get(0).toArray()), verifier).head().save(file);
+        LogExport.verify(LOG, Files.write(file, exports.get(0).toArray()), verifier)
+                .head()
+                .save(file);
         return List.of(
                 FuzzCase.of("export", exports, input -> verify(Files.write(file, input.toArray()), verifier, entries)),
                 FuzzCase.of(
@@ -49,7 +51,9 @@ final class ExportCases {
     private static Bytes export(SampleLedger sample, long from, long to, int margin) throws Exception {
         LogContract contract = new LogContract();
         LogExportWriter.ProofSource source = (query, epoch, links) -> CompletableFuture.completedFuture(sample.prove(
-                ProofRequest.answer(LogContract.ID, contract.codec().encode(query)).since(epoch).linking(links)));
+                ProofRequest.answer(LogContract.ID, contract.codec().encode(query))
+                        .since(epoch)
+                        .linking(links)));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         new LogExportWriter(LOG, from, to, source).write(from - margin, to + margin, out, written -> {});
         return Bytes.wrap(out.toByteArray());

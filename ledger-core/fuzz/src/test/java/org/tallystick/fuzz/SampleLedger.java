@@ -165,7 +165,9 @@ public final class SampleLedger {
 
     /** Returns a client that has verified nothing yet. */
     public LightClient lightClient() {
-        return LightClient.of(genesis(), ENGINE::finalityVerifier).acceptingOneSigner().with(new MockVerifier());
+        return LightClient.of(genesis(), ENGINE::finalityVerifier)
+                .acceptingOneSigner()
+                .with(new MockVerifier());
     }
 
     /** Opens a copy of a node's store. */

@@ -57,7 +57,8 @@ class TrustFileIT {
         try (Tallystick ledger = node("first").open()) {
             assertThat(TrustFile.load(fileOf("first"))).isEqualTo(ledger.trust());
             ledger.log("orders").append("3 lamps").join();
-            await().atMost(PATIENCE).until(() -> stored("first").equals(ledger.trust().checkpoint()));
+            await().atMost(PATIENCE)
+                    .until(() -> stored("first").equals(ledger.trust().checkpoint()));
             ledger.log("orders").append("a chair").join();
             assertThat(TrustFile.load(ledger.trustFile())).isEqualTo(ledger.trust());
             ledger.log("orders").append("a table").join();
@@ -113,7 +114,8 @@ class TrustFileIT {
             try (Tallystick late = node("late", first).open()) {
                 first.addValidators(late.card()).join();
                 late.ready().join();
-                assertThat(late.log("orders").get(0).join().orElseThrow().text()).isEqualTo("3 lamps");
+                assertThat(late.log("orders").get(0).join().orElseThrow().text())
+                        .isEqualTo("3 lamps");
                 assertThat(late.chain().block(1).join()).isPresent();
                 await().atMost(PATIENCE).until(() -> Files.notExists(joinCheckpointOf("late")));
             }
@@ -181,7 +183,8 @@ class TrustFileIT {
             assertThat(node.trust().checkpoint()).isEqualTo(checkpoint);
         }
         node("b").join(given).close();
-        assertThat(GenesisFile.read(temporary.resolve("b/genesis.json")).peers()).isEqualTo(peers);
+        assertThat(GenesisFile.read(temporary.resolve("b/genesis.json")).peers())
+                .isEqualTo(peers);
         Files.writeString(joinCheckpointOf("b"), "damaged");
         assertThatThrownBy(node("b")::open).hasMessageContaining("join again");
         node("b").join(given).close();
@@ -189,9 +192,7 @@ class TrustFileIT {
         assertThatThrownBy(node("first").setting("checkpoint", TrustFile.NAME)::open)
                 .hasMessageContaining("under another name");
         Path genesis = temporary.resolve("first/genesis.json");
-        try (Tallystick node = node("c")
-                .setting("checkpoint", given.toString())
-                .join(genesis)) {
+        try (Tallystick node = node("c").setting("checkpoint", given.toString()).join(genesis)) {
             assertThat(node.trust().checkpoint()).isEqualTo(checkpoint);
         }
 

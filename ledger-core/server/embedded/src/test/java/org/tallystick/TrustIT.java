@@ -177,7 +177,8 @@ class TrustIT {
     void aProofOfHistoryNeedsALinkToTheCheckpoint() {
         LightClient auditor = LightClient.at(early.checkpoint(), new BftEngine()::finalityVerifier);
 
-        assertThat(((Verified) auditor.verify(history)).isLinkedTo(early.checkpoint())).isTrue();
+        assertThat(((Verified) auditor.verify(history)).isLinkedTo(early.checkpoint()))
+                .isTrue();
         assertRejected(auditor.verify(forgedHistory), Reason.CONTRADICTION, "two blocks");
         assertRejected(auditor.verify(forgedHistoryWithoutLink), Reason.NOT_LINKED, "unchanged");
         assertRejected(trusting(early).verify(forgedHistoryWithoutLink), Reason.NOT_LINKED, "unchanged");
@@ -187,7 +188,8 @@ class TrustIT {
     void aTrustFileWithTheCheckpointOfAnotherLedgerIsRefused() {
         try (Tallystick other = Tallystick.open(temporary.resolve("other"))) {
             assertThatThrownBy(() -> new TrustFile(other.genesis(), current.checkpoint()))
-                    .hasMessageContaining("belongs to the ledger " + current.checkpoint().chainId());
+                    .hasMessageContaining(
+                            "belongs to the ledger " + current.checkpoint().chainId());
         }
     }
 }

@@ -96,7 +96,9 @@ final class NodeProofs {
     private Optional<Hash> finalBlockAt(long height) {
         try {
             FinalChain chain = supervisor.node().chain();
-            return height > chain.head().height() ? Optional.empty() : chain.reader().hash(height);
+            return height > chain.head().height()
+                    ? Optional.empty()
+                    : chain.reader().hash(height);
         } catch (LedgerException closedOrUnreadable) {
             return Optional.empty();
         }

@@ -319,8 +319,8 @@ class LogExportTest {
 
         assertThatThrownBy(() -> log.export(2, 3, file)).hasMessageContaining("has 1 entries");
         assertThatIllegalArgumentException().isThrownBy(() -> log.export(1, 0, file));
-        assertThatThrownBy(() -> log.ownedBy(ledger.account(MockSigner.numbered(2)).id())
-                        .export(file))
+        assertThatThrownBy(() ->
+                        log.ownedBy(ledger.account(MockSigner.numbered(2)).id()).export(file))
                 .hasMessageContaining("belongs to account");
         assertThatThrownBy(() -> log.export(0, 1, file, (written, total) -> {
                     throw new LedgerException("stopped");

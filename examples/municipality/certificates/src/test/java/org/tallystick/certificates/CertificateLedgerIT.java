@@ -70,8 +70,8 @@ class CertificateLedgerIT {
         CheckCases cases = new CheckCases(GenesisCodec.chainId(genesis));
         Bytes older = decideAndProve(Delft.START, CheckCases.setupCalls());
         Bytes file = decideAndProve(Delft.day(40), cases.later());
-        CertificateRegistrySnapshot knowledge =
-                CertificateRegistrySnapshot.verify(LightClient.of(genesis, new BftEngine()::finalityVerifier).acceptingOneSigner(), file);
+        CertificateRegistrySnapshot knowledge = CertificateRegistrySnapshot.verify(
+                LightClient.of(genesis, new BftEngine()::finalityVerifier).acceptingOneSigner(), file);
 
         List<CheckCase> all = cases.all();
         all.forEach(each -> each.assertHolds(knowledge));
@@ -134,7 +134,8 @@ class CertificateLedgerIT {
         Proof third = Proof.read(decideAndProve(Delft.day(3), new Refresh()));
         Bytes withoutSteps =
                 new Proof(List.of(), third.attested(), third.certificate(), third.ancestor(), third.claims()).toBytes();
-        LightClient client = LightClient.of(genesis, new BftEngine()::finalityVerifier).acceptingOneSigner();
+        LightClient client =
+                LightClient.of(genesis, new BftEngine()::finalityVerifier).acceptingOneSigner();
         CertificateRegistrySnapshot known =
                 CertificateRegistrySnapshot.verify(client, second).updatedBy(client, withoutSteps);
         assertThat(known.height()).isEqualTo(third.subject().height());
@@ -152,14 +153,16 @@ class CertificateLedgerIT {
         decideAndProve(Delft.day(2), new SetDelay(1));
         Bytes current = decideAndProve(Delft.day(3), new Refresh());
         CertificateRegistrySnapshot known = CertificateRegistrySnapshot.verify(newClient(), first);
-        TrustFile trust = new TrustFile(genesis, ((VerificationResult.Verified) newClient().verify(current)).checkpoint());
+        TrustFile trust = new TrustFile(
+                genesis, ((VerificationResult.Verified) newClient().verify(current)).checkpoint());
         LightClient client = trust.lightClient(new BftEngine()::finalityVerifier);
 
         assertThatExceptionOfType(MalformedException.class)
                 .isThrownBy(() -> CertificateRegistrySnapshot.verify(client, former))
                 .withMessageContaining("earlier epoch");
         assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> known.updatedBy(client, former));
-        assertThat(known.updatedBy(client, current).height()).isEqualTo(trust.checkpoint().height());
+        assertThat(known.updatedBy(client, current).height())
+                .isEqualTo(trust.checkpoint().height());
     }
 
     private Bytes decideAndProve(Instant now, Call<?>... calls) {

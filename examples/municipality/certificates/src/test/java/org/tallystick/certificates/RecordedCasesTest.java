@@ -28,7 +28,8 @@ class RecordedCasesTest {
     @BeforeEach
     void read() throws Exception {
         file = JsonText.parse(Files.readAllBytes(Path.of("src/test/resources/cases.json")));
-        client = LightClient.of(GenesisCodec.decode(bytes("genesis")), new BftEngine()::finalityVerifier).acceptingOneSigner();
+        client = LightClient.of(GenesisCodec.decode(bytes("genesis")), new BftEngine()::finalityVerifier)
+                .acceptingOneSigner();
     }
 
     @Test

@@ -49,7 +49,8 @@ class AnchorVerifierTest {
             List<String> fields = List.of(line.split(" \\| "));
             ROWS.put(fields.get(0), fields);
         }
-        LightClient client = LightClient.of(GenesisCodec.decode(bytes("genesis")), new BftEngine()::finalityVerifier).acceptingOneSigner();
+        LightClient client = LightClient.of(GenesisCodec.decode(bytes("genesis")), new BftEngine()::finalityVerifier)
+                .acceptingOneSigner();
         proof = (Verified) client.verify(bytes("proof"));
         verifier = AnchorVerifier.trusting(
                 WitnessTrust.NONE.withAuthorities(bytes("authorities").toUtf8()));

@@ -63,7 +63,8 @@ class EthereumAnchorIT {
                                 },
                                 Lookup.Found.class::isInstance);
 
-                Verified proof = (Verified) ledger.trust().lightClient(new BftEngine()::finalityVerifier)
+                Verified proof = (Verified) ledger.trust()
+                        .lightClient(new BftEngine()::finalityVerifier)
                         .verify(plain.proof());
                 AnchorVerdict withNode = AnchorVerifier.trusting(WitnessTrust.NONE.withEthereum(anvil.address))
                         .verify(proof, lookup.orElseThrow(), ledger.now());

@@ -136,7 +136,8 @@ class EvidenceFinderTest {
     }
 
     private AnchorVerdict verify(AnchoredProof file, int day) {
-        LightClient client = LightClient.of(ledger.genesis(), new SequencerEngine()::finalityVerifier).acceptingOneSigner();
+        LightClient client = LightClient.of(ledger.genesis(), new SequencerEngine()::finalityVerifier)
+                .acceptingOneSigner();
         return VERIFIER.verify(
                 (Verified) client.verify(file.proof()), file.evidence().orElseThrow(), day(day));
     }

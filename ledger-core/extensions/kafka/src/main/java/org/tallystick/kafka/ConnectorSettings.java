@@ -46,12 +46,11 @@ final class ConnectorSettings {
     private static final List<String> SOURCES = List.of(LOG, STORE, CONTRACT);
 
     /** The settings that replace the methods of the client's builder. */
-    private static final Map<String, String> BY_BUILDER_METHOD =
-            Map.of(
-                    "RemoteLedger.builder", TRUST_FILE,
-                    "RemoteLedger.Builder.acceptRecovery", TRUST_FILE,
-                    "RemoteLedger.Builder.signIn", KEY_FILE,
-                    "RemoteLedger.Builder.unverifiedReads()", UNVERIFIED_READS);
+    private static final Map<String, String> BY_BUILDER_METHOD = Map.of(
+            "RemoteLedger.builder", TRUST_FILE,
+            "RemoteLedger.Builder.acceptRecovery", TRUST_FILE,
+            "RemoteLedger.Builder.signIn", KEY_FILE,
+            "RemoteLedger.Builder.unverifiedReads()", UNVERIFIED_READS);
 
     private final AbstractConfig values;
     private final String source;

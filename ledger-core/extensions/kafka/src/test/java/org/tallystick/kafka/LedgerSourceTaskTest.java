@@ -371,10 +371,14 @@ class LedgerSourceTaskTest {
         Path file = directory.resolve("reader.p12");
         KeyFile.create(file, "account", Town.FAMILY, "open sesame".toCharArray());
         Map<String, String> settings = Map.of(
-                "ledger.log", "audit",
-                "ledger.gateways", closed.uri().toString(),
-                "ledger.key.file", file.toString(),
-                "ledger.key.passphrase", "open sesame");
+                "ledger.log",
+                "audit",
+                "ledger.gateways",
+                closed.uri().toString(),
+                "ledger.key.file",
+                file.toString(),
+                "ledger.key.passphrase",
+                "open sesame");
 
         commit(poll(start(settings), 1).get(0));
         log(node).append("second").join();

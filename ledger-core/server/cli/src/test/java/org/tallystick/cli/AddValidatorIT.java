@@ -100,7 +100,8 @@ class AddValidatorIT extends Terminal {
         assertThat(shown).contains(id);
         assertThat(ok("b", "init b --address " + freeAddress() + " --join a/trust.json " + chainId))
                 .contains(id, "Peers:      127.0.0.1:");
-        assertThat(TrustFile.load(directory.resolve("b/genesis.json")).hasCheckpoint()).isFalse();
+        assertThat(TrustFile.load(directory.resolve("b/genesis.json")).hasCheckpoint())
+                .isFalse();
         assertThat(check("a", early, Exit.OK)).contains("agrees", id);
         Ledger newcomer = run("b");
         assertThat(newcomer.trust().checkpoint()).isEqualTo(given);
@@ -111,7 +112,8 @@ class AddValidatorIT extends Terminal {
         on("a", "kv put demo greeting again");
         assertThat(TrustFile.load(file).checkpoint().config()).isEqualTo(newcomer.config());
         Checkpoint forged = new Checkpoint(given.chainId(), given.height(), given.block(), newcomer.config());
-        assertThat(check("b", new TrustFile(early.genesis(), forged), Exit.OTHER_LEDGER)).contains("contradicts");
+        assertThat(check("b", new TrustFile(early.genesis(), forged), Exit.OTHER_LEDGER))
+                .contains("contradicts");
     }
 
     private void awaitValidators(Ledger ledger, long epoch, String... names) {

@@ -230,8 +230,7 @@ class CheckProofCommandTest {
         for (String name : List.of("-V.proof", "-h.proof", "-hd.proof", "-d.proof", "--json", "--help")) {
             assertThat(checkProof(out, name, "--trust", trust)).as(name).isEqualTo(2);
         }
-        assertThat(checkProof(out, "first.proof", FORGERY, "--trust", trust))
-                .isEqualTo(2);
+        assertThat(checkProof(out, "first.proof", FORGERY, "--trust", trust)).isEqualTo(2);
         assertThat(text.toString().lines()).noneMatch(line -> line.startsWith("Verdict") || line.contains("\u001b[2J"));
         assertThat(checkProof(out, "--help")).isZero();
     }

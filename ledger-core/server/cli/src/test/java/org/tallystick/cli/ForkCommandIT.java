@@ -99,7 +99,8 @@ class ForkCommandIT {
             assertThat(run(observer, "fork --save evidence", 0)).contains("height 2", "this node's branch");
             assertThat(AtomicFiles.namesIn(directory.resolve("evidence")))
                     .hasSize(2)
-                    .allSatisfy(name -> run(null, "check-proof evidence/" + name + " --trust genesis.json --accept-one-signer", 0));
+                    .allSatisfy(name ->
+                            run(null, "check-proof evidence/" + name + " --trust genesis.json --accept-one-signer", 0));
 
             cluster.stop(1);
             Ledger replaced = startEmpty(cluster, 1);

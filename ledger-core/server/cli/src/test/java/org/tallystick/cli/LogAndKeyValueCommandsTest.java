@@ -255,7 +255,8 @@ class LogAndKeyValueCommandsTest extends Terminal {
 
         Bytes proof = http.get("proofs/entries/0?log=web");
         LightClient verifier = LightClient.of(
-                GenesisFile.load(directory.resolve("a/genesis.json")), new BftEngine()::finalityVerifier).acceptingOneSigner();
+                        GenesisFile.load(directory.resolve("a/genesis.json")), new BftEngine()::finalityVerifier)
+                .acceptingOneSigner();
         assertThat(LogEntryProof.read("web", 0, proof).verify(verifier).text()).isEqualTo("hello");
         assertThat(http.get("proofs/rows/log/entries?key=1").toUtf8()).contains("MALFORMED");
     }

@@ -17,9 +17,9 @@ import org.tallystick.api.Ledger;
 import org.tallystick.cli.internal.command.ControlSocket;
 import org.tallystick.cli.internal.command.RunningNode;
 import org.tallystick.cli.internal.console.Exit;
+import org.tallystick.cli.internal.node.StandaloneLedger;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
-import org.tallystick.cli.internal.node.StandaloneLedger;
 import org.tallystick.proof.LogHead;
 
 /** A log is read by time, exported, and audited with the CLI. */
@@ -32,7 +32,13 @@ class LogExportCommandsTest extends Terminal {
         createNetwork(false, "a");
         NodeSettings settings = new NodeSettings(
                 "",
-                Map.of(Setting.DIRECTORY, directory.resolve("a").toString(), Setting.PROJECTION, "false", Setting.LISTEN, "127.0.0.1:0"),
+                Map.of(
+                        Setting.DIRECTORY,
+                        directory.resolve("a").toString(),
+                        Setting.PROJECTION,
+                        "false",
+                        Setting.LISTEN,
+                        "127.0.0.1:0"),
                 Map.of());
         try (Ledger ledger = StandaloneLedger.open(settings);
                 ServerSocketChannel control = ControlSocket.listen(settings)) {

@@ -136,8 +136,8 @@ class PollCommandsIT {
 
     private void aVerdictInJsonNamesTheRecovery(String poll, Hash recovery) {
         atNode("poll export " + poll + " late", Exit.OK);
-        String verify = "poll verify late/" + poll + ".bel --json --trust trust.json"
-                + " --proof late/" + poll + ".proof --accept-recovery " + recovery.toHex();
+        String verify = "poll verify late/" + poll + ".bel --json --trust trust.json" + " --proof late/" + poll
+                + ".proof --accept-recovery " + recovery.toHex();
 
         assertThat(here(verify, Exit.OK)).contains("\"recoveries\":[\"" + recovery.toHex() + "\"]");
 

@@ -97,8 +97,10 @@ class TrustOptionsIT {
         anchors.anchorNow();
         await().atMost(TIMEOUT)
                 .until(() -> AnchorEvidence.find(node, order.height()) instanceof AnchorEvidence.Lookup.Found);
-        anchoredBlocks =
-                AnchorEvidence.find(node, order.height()).orElseThrow().history().size();
+        anchoredBlocks = AnchorEvidence.find(node, order.height())
+                .orElseThrow()
+                .history()
+                .size();
 
         addValidators(node);
         write(3, "a table");
@@ -212,7 +214,8 @@ class TrustOptionsIT {
                 directory.resolve("current.checkpoint"),
                 current.checkpoint().toBytes().toArray());
 
-        assertThat(check("saved.proof --trust trust.json --checkpoint current.checkpoint --accept-one-signer", REJECTED))
+        assertThat(check(
+                        "saved.proof --trust trust.json --checkpoint current.checkpoint --accept-one-signer", REJECTED))
                 .contains("NOT_FROM_HERE");
     }
 
@@ -228,7 +231,8 @@ class TrustOptionsIT {
 
     @Test
     void aRewrittenHistoryIsRejectedWithOrWithoutALink() {
-        for (String trust : new String[] {" --trust early.json", " --genesis genesis.json --checkpoint early.checkpoint"}) {
+        for (String trust :
+                new String[] {" --trust early.json", " --genesis genesis.json --checkpoint early.checkpoint"}) {
             assertThat(check("forged-history.proof" + trust, REJECTED)).contains("CONTRADICTION", "two blocks");
             assertThat(check("unlinked-history.proof" + trust, REJECTED))
                     .contains("NOT_LINKED", "prove --link " + audited);

@@ -194,7 +194,8 @@ class GatewayLogTest extends GatewayFixture {
         Properties vectors = new Properties();
         vectors.load(new StringReader(Files.readString(VECTORS)));
         Genesis genesis = GenesisCodec.decode(Bytes.fromHex(vectors.getProperty("genesis")));
-        LightClient verifier = LightClient.of(genesis, new BftEngine()::finalityVerifier).acceptingOneSigner();
+        LightClient verifier =
+                LightClient.of(genesis, new BftEngine()::finalityVerifier).acceptingOneSigner();
 
         for (int index : List.of(0, 1, 3)) {
             Bytes file = Bytes.fromHex(vectors.getProperty("proof." + index));

@@ -52,8 +52,8 @@ class GatewayOrderTest extends GatewayFixture {
 
     private List<Call<?>> provenCalls(Hash transaction) throws MalformedException {
         Proof proof = ledger.prove(ProofRequest.transaction(transaction)).join().resultOrThrow();
-        VerificationResult result = ledger.trust().lightClient(new BftEngine()::finalityVerifier)
-                .verify(proof.toBytes());
+        VerificationResult result =
+                ledger.trust().lightClient(new BftEngine()::finalityVerifier).verify(proof.toBytes());
         return ((VerificationResult.Verified) result).calls(new TokenContract());
     }
 

@@ -60,13 +60,12 @@ public record Setting(String key, String preset, String meaning, Set<Trait> trai
             Trait.HOST_LEVEL,
             Trait.CLI_ONLY);
     /** A path. */
-    public static final Setting GENESIS =
-            builtIn(
-                    "genesis",
-                    "genesis.json",
-                    "The genesis file, or a member's trust file to join with",
-                    Trait.HOST_LEVEL,
-                    Trait.NOT_INHERITED);
+    public static final Setting GENESIS = builtIn(
+            "genesis",
+            "genesis.json",
+            "The genesis file, or a member's trust file to join with",
+            Trait.HOST_LEVEL,
+            Trait.NOT_INHERITED);
     /** A path. */
     public static final Setting KEYS =
             builtIn("keys", "node.p12", "The file with the node's keys", Trait.HOST_LEVEL, Trait.HOST_FILE);

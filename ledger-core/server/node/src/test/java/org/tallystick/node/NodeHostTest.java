@@ -96,7 +96,9 @@ class NodeHostTest {
 
         us.restart();
 
-        assertThat(TrustFile.load(us.directoryOf("kept").resolve(TrustFile.NAME)).checkpoint().height())
+        assertThat(TrustFile.load(us.directoryOf("kept").resolve(TrustFile.NAME))
+                        .checkpoint()
+                        .height())
                 .isGreaterThanOrEqualTo(height);
         TestHost.awaitWithTimeout().until(() -> us.host.ledger("joined").isPresent());
         Ledger joined = us.host.ledger("joined").orElseThrow();

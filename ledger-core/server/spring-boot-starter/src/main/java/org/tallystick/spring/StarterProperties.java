@@ -54,7 +54,9 @@ final class StarterProperties {
             "Whether to read from a node that is cut off or behind, if none is in sync");
     /** A boolean. */
     static final Setting CLIENT_UNVERIFIED_READS = Setting.of(
-            "client.unverified-reads", "false", "Whether to accept the result of a read from a gateway without a proof");
+            "client.unverified-reads",
+            "false",
+            "Whether to accept the result of a read from a gateway without a proof");
     /** A boolean. */
     static final Setting CLIENT_TRUST_GATEWAYS = Setting.of(
             "client.trust-gateways",

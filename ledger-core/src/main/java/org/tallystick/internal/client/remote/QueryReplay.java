@@ -171,7 +171,8 @@ public final class QueryReplay {
 
     /** Whether only built-in contracts have run, whose code is the same in every client and node. */
     public boolean isBuiltIn() {
-        return contracts.values().stream().allMatch(contract -> builtInType(contract).isPresent());
+        return contracts.values().stream()
+                .allMatch(contract -> builtInType(contract).isPresent());
     }
 
     /** Whether the caller would get the same from a result that the ledger reports. */

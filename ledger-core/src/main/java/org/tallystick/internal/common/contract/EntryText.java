@@ -44,7 +44,8 @@ public final class EntryText {
                 .text()
                 .map(content -> '"' + FORMULA.matcher(content).replaceAll("$1'").replace("\"", "\"\"") + '"')
                 .orElse("");
-        String bytes = entry.content().bytes().map(content -> "0x" + content.toHex()).orElse("");
+        String bytes =
+                entry.content().bytes().map(content -> "0x" + content.toHex()).orElse("");
         return entry.index() + "," + ValueJson.scalar(entry.time()) + "," + entry.sender() + "," + entry.transaction()
                 + "," + text + "," + bytes + "\r\n";
     }

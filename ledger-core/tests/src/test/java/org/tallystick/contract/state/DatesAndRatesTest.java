@@ -110,7 +110,8 @@ class DatesAndRatesTest {
     private <R> R proven(SoloLedger solo, Ledger ledger, Query<R> query) throws Exception {
         ProofRequest request =
                 ProofRequest.answer(invoices.id(), invoices.codec().encode(query));
-        LightClient client = LightClient.of(solo.genesis(), new SequencerEngine()::finalityVerifier).acceptingOneSigner()
+        LightClient client = LightClient.of(solo.genesis(), new SequencerEngine()::finalityVerifier)
+                .acceptingOneSigner()
                 .with(new MockVerifier());
         VerificationResult result =
                 client.verify(ledger.prove(request).get().resultOrThrow().toBytes());

@@ -43,7 +43,8 @@ import org.tallystick.testkit.node.SoloLedger;
 class ProveTest {
     private final SoloLedger solo = new SoloLedger();
     private final Ledger ledger = solo.open();
-    private final LightClient client = LightClient.of(solo.genesis(), new SequencerEngine()::finalityVerifier).acceptingOneSigner()
+    private final LightClient client = LightClient.of(solo.genesis(), new SequencerEngine()::finalityVerifier)
+            .acceptingOneSigner()
             .with(new MockVerifier());
     private final MockSigner alice = MockSigner.numbered(1);
     private final AccountId aliceId = AccountCodec.idOf(alice.publicKey());
@@ -97,7 +98,9 @@ class ProveTest {
         }
         for (long height = 1; height <= head; height++) {
             Proof history = proven(ProofRequest.history(height)).proof();
-            assertThat(history.claims()).filteredOn(Claim.Continues.class::isInstance).hasSize(1);
+            assertThat(history.claims())
+                    .filteredOn(Claim.Continues.class::isInstance)
+                    .hasSize(1);
             assertThat(history.blockAt(height - 1)).isPresent();
             assertThat(history.blockAt(height)).isPresent();
         }

@@ -41,7 +41,8 @@ class NotaryProofTest {
     @BeforeAll
     static void notarizeTwoFiles() {
         ledger = new SoloLedger().contract(NOTARY).open();
-        client = LightClient.of(ledger.genesis(), new SequencerEngine()::finalityVerifier).acceptingOneSigner();
+        client = LightClient.of(ledger.genesis(), new SequencerEngine()::finalityVerifier)
+                .acceptingOneSigner();
         first = signed(OWNER, Optional.empty(), LEASE, DIARY);
     }
 

@@ -29,8 +29,8 @@ class RecordedNotaryProofsTest {
     }
 
     private static Proven proven(String name) throws IOException, MalformedException {
-        LightClient client =
-                LightClient.of(GenesisCodec.decode(kept("genesis.bin")), new BftEngine()::finalityVerifier).acceptingOneSigner();
+        LightClient client = LightClient.of(GenesisCodec.decode(kept("genesis.bin")), new BftEngine()::finalityVerifier)
+                .acceptingOneSigner();
         return (Proven) NotaryProof.verify(kept(name), client);
     }
 

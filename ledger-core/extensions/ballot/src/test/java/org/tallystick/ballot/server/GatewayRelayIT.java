@@ -333,7 +333,8 @@ class GatewayRelayIT {
     }
 
     private LightClient lightClient() {
-        return LightClient.of(node.ledger.genesis(), new BftEngine()::finalityVerifier).acceptingOneSigner();
+        return LightClient.of(node.ledger.genesis(), new BftEngine()::finalityVerifier)
+                .acceptingOneSigner();
     }
 
     private RelayVoter voter(URI... gateways) {

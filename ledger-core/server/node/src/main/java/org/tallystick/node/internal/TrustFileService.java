@@ -74,9 +74,10 @@ public final class TrustFileService implements LedgerService {
         runtime = node.operations().newRuntime("tallystick-trust");
         nextWriteNanos = runtime.nanoTime();
         RetryPolicy policy = RetryPolicy.of(
-                Backoff.fixed(MIN_WRITE_INTERVAL),
-                failure -> "The trust file " + file + " cannot be updated. Make its directory writable, or free disk"
-                        + " space. It is retried; see the log.")
+                        Backoff.fixed(MIN_WRITE_INTERVAL),
+                        failure -> "The trust file " + file
+                                + " cannot be updated. Make its directory writable, or free disk"
+                                + " space. It is retried; see the log.")
                 .withTolerance(failure -> 1); // on Windows, a reader blocks the replacement
         task = BackgroundTask.builder(policy, runtime::scheduleRoutine, runtime.serial("file"))
                 .reportTo(node.operations().taskWarnings())

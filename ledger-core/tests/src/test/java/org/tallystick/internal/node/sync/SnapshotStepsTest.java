@@ -137,7 +137,8 @@ class SnapshotStepsTest {
                     : moved(real.attested(), top.height() + 1, HeaderCodec.hash(top), history.root());
         }
         LightClient client = LightClient.of(
-                        governed(new InMemoryStorage()).genesis(), new SequencerEngine()::finalityVerifier).acceptingOneSigner()
+                        governed(new InMemoryStorage()).genesis(), new SequencerEngine()::finalityVerifier)
+                .acceptingOneSigner()
                 .with(new MockVerifier())
                 .acceptingRecoveries(List.of(recoveryId));
         Claim link = new Claim.Link(

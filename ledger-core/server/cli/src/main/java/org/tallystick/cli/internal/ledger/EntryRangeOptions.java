@@ -31,13 +31,17 @@ final class EntryRangeOptions {
     /** Returns the index of the first entry. */
     private long from(AppendOnlyLog log) {
         requireConsistent();
-        return since == null ? Objects.requireNonNullElse(from, 0L) : log.indexAt(parse("--since", since)).join();
+        return since == null
+                ? Objects.requireNonNullElse(from, 0L)
+                : log.indexAt(parse("--since", since)).join();
     }
 
     /** Returns the index after the last entry, which may be beyond the end of the log. */
     private long to(AppendOnlyLog log) {
         requireConsistent();
-        return until == null ? Objects.requireNonNullElse(to, Long.MAX_VALUE) : log.indexAt(parse("--until", until)).join();
+        return until == null
+                ? Objects.requireNonNullElse(to, Long.MAX_VALUE)
+                : log.indexAt(parse("--until", until)).join();
     }
 
     /** Returns the first page of the range. */

@@ -49,7 +49,8 @@ final class ExportProgress implements Closeable {
 
     /** Reports the progress. Runs in the node's process. */
     static void report(Path export, long written, long total) {
-        byte[] counts = ByteBuffer.allocate(SIZE).putLong(written).putLong(total).array();
+        byte[] counts =
+                ByteBuffer.allocate(SIZE).putLong(written).putLong(total).array();
         try {
             Files.write(fileOf(export), counts, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
         } catch (IOException e) {

@@ -214,7 +214,9 @@ public final class LogCommands implements NamedStoreCommand.Family {
                     .map(entry -> lineOf(entry, accounts))
                     .collect(Collectors.joining("\n"));
             return Reply.ok(lines
-                            + page.next().map(next -> "\nMore: --from " + next + range.endOption()).orElse(""))
+                            + page.next()
+                                    .map(next -> "\nMore: --from " + next + range.endOption())
+                                    .orElse(""))
                     .with(
                             "entries",
                             page.entries().stream().map(EntryText::json).toList())

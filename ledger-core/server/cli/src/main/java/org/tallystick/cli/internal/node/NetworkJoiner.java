@@ -132,7 +132,8 @@ final class NetworkJoiner {
         if (checkpoint.height() == 0) {
             return "";
         }
-        return "Checkpoint: " + (isUsed ? TrustCommand.describe(checkpoint) : "not used, since this node has run") + "\n";
+        return "Checkpoint: " + (isUsed ? TrustCommand.describe(checkpoint) : "not used, since this node has run")
+                + "\n";
     }
 
     private static String peersLine(List<String> peers, Genesis genesis, boolean isValidator) {

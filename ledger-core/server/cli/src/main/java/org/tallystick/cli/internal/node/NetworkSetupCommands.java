@@ -386,7 +386,10 @@ public final class NetworkSetupCommands {
     /** Checks a trust file or genesis, and stores it in the node's directory. */
     @Command(name = "join", description = "Verify a trust file or genesis, and join its network.")
     public static final class Join implements Local {
-        @Parameters(index = "0", paramLabel = "FILE", description = "A member's trust file, or a new network's genesis.")
+        @Parameters(
+                index = "0",
+                paramLabel = "FILE",
+                description = "A member's trust file, or a new network's genesis.")
         private Path file;
 
         @Parameters(index = "1", paramLabel = "ID", description = "The chain id, as confirmed by the other members.")

@@ -81,7 +81,10 @@ public final class TenantCommands {
 
     @Command(name = "add", description = "Add an existing ledger from its trust file or genesis.")
     static final class AddTenant extends NewTenant {
-        @Parameters(index = "1", paramLabel = "FILE", description = "A member's trust file, or a new network's genesis.")
+        @Parameters(
+                index = "1",
+                paramLabel = "FILE",
+                description = "A member's trust file, or a new network's genesis.")
         private Path file;
 
         @Parameters(index = "2", paramLabel = "ID", description = "The chain id, as confirmed by the other members.")

@@ -88,7 +88,8 @@ public final class CheckExportCommand implements Local {
         if (newHead != null && Files.exists(newHead) && (keptHead == null || !Files.isSameFile(newHead, keptHead))) {
             throw Exit.USAGE.because(newHead + " exists already; to replace it, also give it as --extends");
         }
-        List<Path> written = Stream.of(jsonLines, csv, newHead).filter(Objects::nonNull).toList();
+        List<Path> written =
+                Stream.of(jsonLines, csv, newHead).filter(Objects::nonNull).toList();
         for (Path target : written) {
             if (written.indexOf(target) != written.lastIndexOf(target)) {
                 throw Exit.USAGE.because(target + " is named twice");
@@ -103,11 +104,13 @@ public final class CheckExportCommand implements Local {
         Instant time = Instant.ofEpochMilli(block.timestamp());
         TrustReport signers = trust.report(export.verified());
         List<String> lines = new ArrayList<>();
-        lines.add("The export has " + export + " in the ledger " + SafeText.quote(trust.trust().genesis().network())
-                + ", with none missing.");
+        lines.add("The export has " + export + " in the ledger "
+                + SafeText.quote(trust.trust().genesis().network()) + ", with none missing.");
         lines.add("The size of the log was " + export.logSize() + " in block " + block.height() + ", at " + time + ".");
-        export.period().ifPresent(period -> lines.add("The log has no other entries "
-                + (export.from() == 0 ? "" : "from " + period.since() + " and ") + "before " + period.until() + "."));
+        export.period()
+                .ifPresent(period -> lines.add(
+                        "The log has no other entries " + (export.from() == 0 ? "" : "from " + period.since() + " and ")
+                                + "before " + period.until() + "."));
         lines.addAll(signers.lines());
         lines.add(kept.map(head -> "The " + (head.to() - head.from()) + " entries of your head are unchanged.")
                 .orElse("No kept head was compared, so this does not show that earlier exports had the same entries."));

@@ -48,7 +48,8 @@ public final class ProveCommand implements Remote {
             index = "1..*",
             arity = "1..*",
             paramLabel = "SUBJECT",
-            description = "A transaction's id, the word epochs, history HEIGHT, or a query as CONTRACT NAME FIELD=VALUE...")
+            description =
+                    "A transaction's id, the word epochs, history HEIGHT, or a query as CONTRACT NAME FIELD=VALUE...")
     private List<String> args = new ArrayList<>();
 
     @Override

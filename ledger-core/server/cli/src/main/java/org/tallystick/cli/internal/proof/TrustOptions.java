@@ -111,7 +111,8 @@ public final class TrustOptions {
         return switch (reason) {
             case ONE_SIGNER ->
                 trust().hasCheckpoint()
-                        ? "the proof rests on " + founder() + " alone, the only validator of the genesis, and the ledger"
+                        ? "the proof rests on " + founder()
+                                + " alone, the only validator of the genesis, and the ledger"
                                 + " has other validators now; ask for a new proof, or give --accept-one-signer to rely on"
                                 + " that one key"
                         : genesisHasOneSigner();
@@ -130,7 +131,9 @@ public final class TrustOptions {
     /** Fails with {@link Exit#REJECTED} if the verifier would reject every proof as {@link Reason#ONE_SIGNER}. */
     public void requireAcceptedSigners() {
         boolean trustsOnlyGenesis = checkpointFile == null && !trust().hasCheckpoint();
-        if (trustsOnlyGenesis && !acceptsOneSigner && trust().genesis().validators().size() == 1) {
+        if (trustsOnlyGenesis
+                && !acceptsOneSigner
+                && trust().genesis().validators().size() == 1) {
             throw Exit.REJECTED.because(genesisHasOneSigner());
         }
     }

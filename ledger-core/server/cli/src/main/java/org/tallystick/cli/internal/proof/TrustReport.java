@@ -76,7 +76,8 @@ public final class TrustReport {
 
     /** Whether the proof was verified from the checkpoint, and not from the genesis. */
     private boolean startsAtCheckpoint() {
-        BlockHeader first = steps.isEmpty() ? verified.proof().attested() : steps.get(0).last();
+        BlockHeader first =
+                steps.isEmpty() ? verified.proof().attested() : steps.get(0).last();
         boolean isGenesis = trusted.height() == 0
                 && !trust.hasCheckpoint()
                 && trusted.config().equals(trust.genesis().config());
@@ -85,7 +86,8 @@ public final class TrustReport {
 
     /** Returns the validators that signed a step, or the attested block for the index after the last step. */
     private ValidatorSet validatorsAt(int step) {
-        LedgerConfig start = startsAtCheckpoint() ? trusted.config() : trust.genesis().config();
+        LedgerConfig start =
+                startsAtCheckpoint() ? trusted.config() : trust.genesis().config();
         return (step == 0 ? start : steps.get(step - 1).next()).validators();
     }
 

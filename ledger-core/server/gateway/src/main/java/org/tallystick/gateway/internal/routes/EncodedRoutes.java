@@ -330,7 +330,9 @@ public final class EncodedRoutes {
     private String nameOf(Subject.AnswerTo answer) {
         SchemaDecoder decoder = ledger.state().schemas().get(answer.contract().name());
         try {
-            return decoder == null ? "" : "/" + decoder.query(answer.query()).type().name();
+            return decoder == null
+                    ? ""
+                    : "/" + decoder.query(answer.query()).type().name();
         } catch (MalformedException e) {
             return "";
         }

@@ -198,7 +198,8 @@ final class AnchorYears {
                 .expect(
                         "present history is proven",
                         true,
-                        scene.lightClient().acceptingUnlinkedHistory().verify(now) instanceof VerificationResult.Verified);
+                        scene.lightClient().acceptingUnlinkedHistory().verify(now)
+                                instanceof VerificationResult.Verified);
         scene.verdicts().expect("history of the first anchor", Continuity.EXTENDED, AnchorVerifier.compare(then, now));
         scene.verdicts().expect("anchor of another history", Continuity.DIFFERS, AnchorVerifier.compare(other, now));
     }
