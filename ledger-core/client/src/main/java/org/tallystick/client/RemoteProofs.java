@@ -20,24 +20,15 @@ import org.tallystick.client.GatewayCall.ResponseContext;
 import org.tallystick.client.GatewayPool.IfStale;
 import org.tallystick.client.VerifiedBranch.BlockId;
 import org.tallystick.client.VerifiedBranch.Position;
-import org.tallystick.codec.ConfigCodec;
-import org.tallystick.codec.TransactionCodec;
 import org.tallystick.consensus.registry.EngineRegistry;
 import org.tallystick.internal.client.remote.WireCodec;
-import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
-import org.tallystick.model.Hash;
-import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Parameters;
-import org.tallystick.model.Receipt;
 import org.tallystick.proof.Checkpoint;
-import org.tallystick.proof.Claim;
-import org.tallystick.proof.EpochTransition;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.Proof;
-import org.tallystick.proof.ProofFetcher;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.proof.VerificationResult.Verified;
 import org.tallystick.spi.consensus.ConsensusEngine;
@@ -67,6 +58,7 @@ final class RemoteProofs {
     private final Optional<ConsensusEngine> engine;
     private final CachingFinalityVerifier.Cache certificates = new CachingFinalityVerifier.Cache();
     private final VerifiedBranch branch;
+    private final ResponseVerifier responses;
 
     /** The verified proofs that wait for their turn to join the branch. */
     private final Queue<Verified> unlinked = new ConcurrentLinkedQueue<>();
@@ -102,6 +94,7 @@ final class RemoteProofs {
                 .or(() -> EngineRegistry.load().find(genesis.engine()));
         Checkpoint initial = settings.checkpoint().orElseGet(() -> Checkpoint.of(genesis));
         this.branch = new VerifiedBranch(configured(LightClient.at(initial, this::verifierFor)));
+        this.responses = new ResponseVerifier(genesis.config(), this::epochProof);
         provenTime.set(genesis.timestamp());
     }
 
@@ -237,7 +230,7 @@ final class RemoteProofs {
         }
         setUpdatedFor(-1);
         throw verdict instanceof VerificationResult.Rejected rejected
-                ? invalid(rejected)
+                ? ResponseVerifier.invalid(rejected)
                 : AttemptFailure.unfinished("UNPROVEN", "it reports a receipt, but has no proof of it");
     }
 
@@ -310,7 +303,7 @@ final class RemoteProofs {
     CompletableFuture<ProofResult> prove(ProofRequest request) {
         boolean isVerified = request.subject() instanceof Subject.HistoryOf
                 ? obstacle().isEmpty()
-                : isOfState(request.subject()) && session.settings().verifiesReads();
+                : ProofSubjects.isOfState(request.subject()) && session.settings().verifiesReads();
         if (!isVerified) {
             return fetchUnverified(request);
         }
@@ -331,13 +324,9 @@ final class RemoteProofs {
         return session.read(unverified(pathOf(request), encode(request)), ifStale(request));
     }
 
-    private static boolean isOfState(Subject subject) {
-        return subject instanceof Subject.ValueOf || subject instanceof Subject.AnswerTo;
-    }
-
     /** Only a proof of state can be out of date. */
     private IfStale ifStale(ProofRequest request) {
-        return isOfState(request.subject()) && !session.settings().allowsStaleReads() ? IfStale.FAIL : IfStale.PROCEED;
+        return ProofSubjects.isOfState(request.subject()) && !session.settings().allowsStaleReads() ? IfStale.FAIL : IfStale.PROCEED;
     }
 
     static GatewayCall<ProofResult> unverified(String path, Bytes body) {
@@ -430,7 +419,7 @@ final class RemoteProofs {
         return verifying(
                 "proofs",
                 encode(request),
-                (in, context) -> check(WireCodec.readProofResult(in), verifier.get(), showsAll));
+                (in, context) -> responses.check(WireCodec.readProofResult(in), verifier.get(), showsAll));
     }
 
     private static ProofRequest withLinks(ProofRequest request, List<Long> heights) {
@@ -447,7 +436,7 @@ final class RemoteProofs {
     /** Links a request to the checkpoint, and one for state also to the newest verified block. */
     LinkedRequest link(ProofRequest request) {
         Position position = branch.position();
-        long newest = isOfState(request.subject()) ? position.newest().height() : 0;
+        long newest = ProofSubjects.isOfState(request.subject()) ? position.newest().height() : 0;
         List<Long> heights = Stream.of(position.client().trusted().height(), newest)
                 .filter(height -> height > 0)
                 .toList();
@@ -469,7 +458,7 @@ final class RemoteProofs {
         LightClient client = linked.position().client();
         BlockId newest = linked.position().newest();
         long head = context.envelope().head().height();
-        if (isOfState(subject) && head < newest.height()) {
+        if (ProofSubjects.isOfState(subject) && head < newest.height()) {
             throw AttemptFailure.unfinished(
                     AttemptFailure.BEHIND,
                     "it is at block " + head + ", and the client has verified " + newest.height());
@@ -478,49 +467,10 @@ final class RemoteProofs {
             emptyEpochAfter = head;
         }
         long minHeight = Math.max(newest.height(), context.minHeight());
-        return check(
+        return responses.check(
                 result,
                 client,
-                proof -> shows(proof, subject, minHeight) && (!isOfState(subject) || contains(proof, newest)));
-    }
-
-    private static boolean contains(Proof proof, BlockId block) {
-        return block.height() == 0 || proof.blockAt(block.height()).equals(Optional.of(block.hash()));
-    }
-
-    /** A valid proof of something else, or of an older state than the client has seen, is no answer. */
-    private static boolean shows(Proof proof, Subject subject, long minHeight) {
-        long height = proof.subject().height();
-        if (subject instanceof Subject.BlockAt block) {
-            return height == block.height();
-        } else if (subject instanceof Subject.TransactionWith sent) {
-            return receiptIn(proof, sent.id()).isPresent()
-                    && claims(proof, Claim.Included.class)
-                            .anyMatch(claim -> TransactionCodec.id(
-                                            claim.transaction().body())
-                                    .equals(sent.id()));
-        } else if (subject instanceof Subject.ReceiptOf receipt) {
-            return receiptIn(proof, receipt.id()).isPresent();
-        } else if (subject instanceof Subject.ValueOf value) {
-            return height >= minHeight
-                    && claims(proof, Claim.Held.class)
-                            .anyMatch(held -> held.space().equals(value.space())
-                                    && held.key().equals(value.key()));
-        } else if (subject instanceof Subject.HistoryOf history) {
-            return claims(proof, Claim.Continues.class).anyMatch(claim -> claim.size() == history.height());
-        }
-        return subject instanceof Subject.Epochs || height >= minHeight;
-    }
-
-    static <C extends Claim> Stream<C> claims(Proof proof, Class<C> type) {
-        return proof.claims().stream().filter(type::isInstance).map(type::cast);
-    }
-
-    static Optional<Receipt> receiptIn(Proof proof, Hash id) {
-        return claims(proof, Claim.Ended.class)
-                .map(Claim.Ended::receipt)
-                .filter(receipt -> receipt.transactionId().equals(id))
-                .findFirst();
+                proof -> ProofSubjects.shows(proof, subject, minHeight) && (!ProofSubjects.isOfState(subject) || ProofSubjects.contains(proof, newest)));
     }
 
     /**
@@ -534,7 +484,7 @@ final class RemoteProofs {
         GatewayCall<CheckedProof> call = verifying(
                 path,
                 body.apply(client.trusted()),
-                (in, context) -> check(WireCodec.readProofResult(in), client, isWanted));
+                (in, context) -> responses.check(WireCodec.readProofResult(in), client, isWanted));
         return session.read(call, ifStale).thenCompose(this::accept);
     }
 
@@ -595,69 +545,6 @@ final class RemoteProofs {
     private boolean tryAdvance(Verified verified) {
         onFinalBlockAt(verified.proof().attested().timestamp());
         return branch.tryAdvance(verified);
-    }
-
-    /** Blocks only for a proof that starts thousands of epochs after the trusted one. */
-    private CheckedProof check(ProofResult result, LightClient client, Predicate<Proof> isWanted)
-            throws AttemptFailure {
-        if (!(result instanceof ProofResult.Created created)) {
-            return new CheckedProof(result, Optional.empty());
-        }
-        VerificationResult verdict = verify(created.proof(), client);
-        if (verdict instanceof VerificationResult.Rejected rejected) {
-            throw invalid(rejected);
-        } else if (!isWanted.test(created.proof())) {
-            throw AttemptFailure.invalid("the proof has another subject than the one requested, or is out of date");
-        }
-        return new CheckedProof(result, Optional.of((Verified) verdict));
-    }
-
-    private VerificationResult verify(Proof proof, LightClient client) throws AttemptFailure {
-        Checkpoint trusted = client.trusted();
-        BlockHeader attested = proof.attested();
-        if (attested.height() == trusted.height()
-                && trusted.height() > 0
-                && !attested.configHash().equals(attested.nextConfigHash())) {
-            return verifyEpochEnd(proof, client);
-        } else if (proof.steps().isEmpty()) { // no gap to close, so the proof need not be encoded again
-            return client.requiringContinuity().verify(proof);
-        }
-        try {
-            return new ProofFetcher(client).fetch(from -> proof.toBytes(), this::epochProof);
-        } catch (IOException e) {
-            throw AttemptFailure.unfinished("UNREACHABLE", e.getMessage());
-        }
-    }
-
-    /**
-     * A node's checkpoint of the last block of an epoch has the next configuration. The block's own comes from the proof; it is
-     * authentic if the proof verifies, since the trusted hash commits to it. It never becomes trusted for another block.
-     */
-    private VerificationResult verifyEpochEnd(Proof proof, LightClient client) {
-        Checkpoint trusted = client.trusted();
-        LedgerConfig ending = Stream.concat(
-                        Stream.of(
-                                trusted.config(),
-                                session.description().genesis().config()),
-                        proof.steps().stream().map(EpochTransition::next))
-                .filter(config ->
-                        ConfigCodec.hash(config).equals(proof.attested().configHash()))
-                .findFirst()
-                .orElse(trusted.config());
-        VerificationResult verdict = client.movedTo(
-                        new Checkpoint(trusted.chainId(), trusted.height(), trusted.block(), ending, trusted.trust()))
-                .verify(proof);
-        return verdict instanceof Verified valid
-                ? new Verified(valid.proof(), valid.attested(), valid.subject(), valid.attestors(), trusted, List.of())
-                : verdict;
-    }
-
-    private static AttemptFailure invalid(VerificationResult.Rejected rejected) {
-        String remedy = rejected.reason() == VerificationResult.Reason.RECOVERY_NOT_ACCEPTED
-                ? " (see RemoteLedger.Builder.acceptRecovery)"
-                : "";
-        return AttemptFailure.invalid(
-                "the proof is invalid, " + rejected.reason() + remedy + ": " + rejected.message());
     }
 
     private Bytes epochProof(long epoch) throws IOException {

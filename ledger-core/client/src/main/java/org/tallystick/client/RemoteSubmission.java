@@ -309,13 +309,13 @@ final class RemoteSubmission {
         if (provesExpiry(proof)) {
             return Optional.of(new SubmitResult.Dropped(id, "it expired before a block included it"));
         }
-        return RemoteProofs.claims(proof, Claim.Included.class)
+        return ProofSubjects.claims(proof, Claim.Included.class)
                 .map(claim -> claim.transaction().body())
                 .filter(search(anyRequest())::hasSameSequence)
                 .findFirst()
                 .map(TransactionCodec::id)
                 .flatMap(user -> user.equals(id)
-                        ? RemoteProofs.receiptIn(proof, id).map(SubmitResult.Final::new)
+                        ? ProofSubjects.receiptIn(proof, id).map(SubmitResult.Final::new)
                         : Optional.of(
                                 new SubmitResult.Dropped(id, "transaction " + user + " has used its sequence number")));
     }
@@ -325,7 +325,7 @@ final class RemoteSubmission {
         Transaction body = transaction.body();
         Bytes lane = StateKeys.lane(body.sender(), body.lane());
         return proof.subject().timestamp() > body.validUntil()
-                && RemoteProofs.claims(proof, Claim.Held.class)
+                && ProofSubjects.claims(proof, Claim.Held.class)
                         .filter(held -> held.space().equals(StateKeys.LEDGER)
                                 && held.key().equals(lane))
                         .anyMatch(held -> held.value().map(this::isUnusedAt).orElse(true));
