@@ -60,6 +60,7 @@ module org.tallystick.core {
             org.tallystick.gateway;
     exports org.tallystick.internal.code to
             org.tallystick.cli,
+            org.tallystick.client,
             org.tallystick.gateway,
             org.tallystick.node,
             org.tallystick.processor,

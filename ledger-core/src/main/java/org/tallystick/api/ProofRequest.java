@@ -174,7 +174,8 @@ public final class ProofRequest {
 
     /**
      * Returns a copy that also proves which blocks the chain has at these heights, for a verifier that knows one of them. The proof
-     * is attested at or above all of them. At most {@link #MAX_LINKS}.
+     * is attested at or above all of them. At most {@link #MAX_LINKS}. Without links, a proof from the genesis is attested by the
+     * latest block, if the genesis has one validator and the ledger others.
      */
     public ProofRequest linking(long... heights) {
         return new ProofRequest(

@@ -64,7 +64,7 @@ public final class LogExportWriter {
         while (next < end) {
             Proof proof = requested.get();
             List<ExportPage.Source> segments = ExportPage.sourcesIn(proof, range.log());
-            if (segments.isEmpty() || segments.get(segments.size() - 1).end() <= next) {
+            if (!beginWith(segments, next)) {
                 throw new MalformedException("a proof lacks entry " + next);
             }
             List<Hash> link = previous.stream()
@@ -80,6 +80,17 @@ public final class LogExportWriter {
         }
         writeFrame(Bytes.EMPTY, out);
         writeFrame(requested.get().toBytes(), out);
+    }
+
+    /** Whether the first segment has an entry, and the others follow without a gap. */
+    private static boolean beginWith(List<ExportPage.Source> segments, long index) {
+        if (segments.isEmpty()) {
+            return false;
+        }
+        ExportPage.Source first = segments.get(0);
+        return first.segment().index() <= index
+                && index < first.end()
+                && segments.get(segments.size() - 1).number() == first.number() + segments.size() - 1;
     }
 
     /** After the last page comes the proof of the log's size. It starts at the genesis, to suit every verifier. */

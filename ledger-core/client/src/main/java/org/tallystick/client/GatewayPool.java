@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.tallystick.client.GatewayCall.ResponseContext;
 import org.tallystick.codec.MalformedException;
@@ -80,12 +81,21 @@ final class GatewayPool {
         return start(new Attempts<>(call, ifStale, /* mayShare= */ false), limiter);
     }
 
-    /** Sends a request once to every gateway, whatever its height, and returns the valid responses. */
-    <T> CompletableFuture<List<T>> askAll(GatewayCall<T> call) {
+    /**
+     * Sends a request once to every gateway, whatever its height, and returns the valid responses.
+     *
+     * @param grace is started by a valid response; once it completes, later responses are ignored
+     */
+    <T> CompletableFuture<List<T>> askAll(GatewayCall<T> call, Supplier<CompletableFuture<?>> grace) {
+        CompletableFuture<Optional<T>> late = new CompletableFuture<>();
         CompletableFuture<List<T>> all = CompletableFuture.completedFuture(List.of());
         for (GatewayEndpoint gateway : endpoints) {
+            CompletableFuture<Optional<T>> response = askOnce(gateway, call, /* maySignInAgain= */ true);
+            var unused = response.thenCompose(value -> value.isPresent()
+                    ? grace.get().thenApply(ended -> late.complete(Optional.empty()))
+                    : CompletableFuture.completedFuture(false));
             all = all.thenCombine(
-                    askOnce(gateway, call, /* maySignInAgain= */ true),
+                    response.applyToEither(late, value -> value),
                     (earlier, value) ->
                             Stream.concat(earlier.stream(), value.stream()).toList());
         }

@@ -108,8 +108,9 @@ public final class RemoteLedger implements LedgerClient {
         this.session = session;
         this.codecs = new DiscoveredCodecs(
                 session.settings().contracts(), () -> session.description().schemas(), session::replaceDescription);
-        this.proofs = new RemoteProofs(session);
-        this.queries = new RemoteQueries(session, proofs, codecs);
+        OwnContracts contracts = new OwnContracts(codecs, session.settings());
+        this.proofs = new RemoteProofs(session, contracts);
+        this.queries = new RemoteQueries(session, proofs, codecs, contracts);
         this.signing = new RemoteSigningBackend(session, proofs, codecs);
     }
 

@@ -1,6 +1,7 @@
 package org.tallystick.client;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -21,6 +22,7 @@ import org.tallystick.client.GatewayPool.IfStale;
 import org.tallystick.client.VerifiedBranch.BlockId;
 import org.tallystick.client.VerifiedBranch.Position;
 import org.tallystick.consensus.registry.EngineRegistry;
+import org.tallystick.internal.client.RetryDelays;
 import org.tallystick.internal.client.remote.WireCodec;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
@@ -52,6 +54,9 @@ final class RemoteProofs {
     /** Ordinary clock skew is not worth a proof. */
     private static final long MAX_UNPROVEN_LEAD_MILLIS = 5_000;
 
+    /** How long the other gateways have to prove a later block than the first that responds. */
+    private static final Duration COMPARISON_GRACE = Duration.ofSeconds(1);
+
     private final GatewaySession session;
     private final RequestLimiter advances;
     private final RequestLimiter linkRequests; // so that a link does not queue behind the reads
@@ -59,6 +64,7 @@ final class RemoteProofs {
     private final CachingFinalityVerifier.Cache certificates = new CachingFinalityVerifier.Cache();
     private final VerifiedBranch branch;
     private final ResponseVerifier responses;
+    private final OwnContracts contracts;
 
     /** The verified proofs that wait for their turn to join the branch. */
     private final Queue<Verified> unlinked = new ConcurrentLinkedQueue<>();
@@ -82,10 +88,11 @@ final class RemoteProofs {
     /** A request with the links that tie its proof to a position. */
     record LinkedRequest(ProofRequest request, Position position) {}
 
-    RemoteProofs(GatewaySession session) {
+    RemoteProofs(GatewaySession session, OwnContracts contracts) {
         ClientSettings settings = session.settings();
         Genesis genesis = session.description().genesis();
         this.session = session;
+        this.contracts = contracts;
         this.advances = new RequestLimiter(1, session.callbacks());
         this.linkRequests = new RequestLimiter(1, session.callbacks());
         this.engine = settings.engines().stream()
@@ -274,7 +281,7 @@ final class RemoteProofs {
 
     /** Returns a verifier with the current trust. Blocks to obtain a checkpoint, if the client has none. */
     LightClient lightClient() {
-        if (checkpoint().height() == 0 && obstacle().isEmpty() && !session.isClosed()) {
+        if (branch.newestCheckpoint().height() == 0 && obstacle().isEmpty() && !session.isClosed()) {
             try {
                 session.forApplication(this::compareHeads).join();
             } catch (CompletionException e) {
@@ -284,7 +291,7 @@ final class RemoteProofs {
                 throw e;
             }
         }
-        Checkpoint trusted = checkpoint();
+        Checkpoint trusted = branch.newestCheckpoint();
         LightClient client = configured(LightClient.of(session.description().genesis(), trusted, this::verifierFor))
                 .knowing(branch::blockAt);
         boolean isFirstEpoch =
@@ -408,7 +415,14 @@ final class RemoteProofs {
     private CompletableFuture<List<CheckedProof>> askAll(LightClient client, List<Long> links) {
         Checkpoint trusted = client.trusted();
         return session.pool()
-                .askAll(epochsLinking(trusted, links, () -> configured(LightClient.at(trusted, this::verifierFor))));
+                .askAll(epochsLinking(trusted, links, () -> configured(LightClient.at(trusted, this::verifierFor))), this::grace);
+    }
+
+    /** A client without a trust file relies on the comparison to detect a fork, so it waits for every gateway. */
+    private CompletableFuture<?> grace() {
+        return session.settings().checkpoint().isPresent()
+                ? new RetryDelays(session.runtime(), session.dispatcher()).after(COMPARISON_GRACE)
+                : new CompletableFuture<>();
     }
 
     private GatewayCall<CheckedProof> epochsLinking(
@@ -448,7 +462,13 @@ final class RemoteProofs {
         GatewayCall<CheckedProof> call = verifying(
                 pathOf(request),
                 encode(linked.request()),
-                (in, context) -> check(WireCodec.readProofResult(in), linked, context));
+                (in, context) -> {
+                    CheckedProof checked = check(WireCodec.readProofResult(in), linked, context);
+                    if (!checked.verified().map(verified -> contracts.isCovered(request.subject(), verified)).orElse(true)) {
+                        throw AttemptFailure.invalid("its proof lacks values that the query reads");
+                    }
+                    return checked;
+                });
         return session.read(call, ifStale(request)).thenCompose(this::accept);
     }
 

@@ -26,7 +26,6 @@ import org.tallystick.internal.client.remote.QueryReplay;
 import org.tallystick.internal.client.remote.QueryReplay.VerifiedState;
 import org.tallystick.internal.client.remote.WireCodec;
 import org.tallystick.internal.node.chain.GenesisState;
-import org.tallystick.model.AccountId;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
@@ -47,7 +46,7 @@ final class RemoteQueries {
     private final GatewaySession session;
     private final RemoteProofs proofs;
     private final DiscoveredCodecs codecs;
-    private final AccountId reader;
+    private final OwnContracts contracts;
     private VerifiedState genesisState; // guarded by this
 
     /**
@@ -58,14 +57,11 @@ final class RemoteQueries {
      */
     private record Response(CheckedProof proof, Optional<QueryReplay> replay, boolean hasResult) {}
 
-    RemoteQueries(GatewaySession session, RemoteProofs proofs, DiscoveredCodecs codecs) {
+    RemoteQueries(GatewaySession session, RemoteProofs proofs, DiscoveredCodecs codecs, OwnContracts contracts) {
         this.session = session;
         this.proofs = proofs;
         this.codecs = codecs;
-        this.reader = session.settings()
-                .reader()
-                .map(ClientSettings.ReaderKeys::account)
-                .orElse(new AccountId(Hash.ZERO));
+        this.contracts = contracts;
     }
 
     /** Checks and encodes a query on this thread, and returns what starts it. */
@@ -106,6 +102,7 @@ final class RemoteQueries {
         private Bytes encoded;
         private int round;
         private boolean isDenied;
+        private boolean lacksReader; // a gateway of version 0.10 proves what a query reads without one
         private Optional<QueryReplay> mismatch = Optional.empty();
 
         Read(Query<?> query) {
@@ -157,9 +154,10 @@ final class RemoteQueries {
             boolean hasNoBlock = result instanceof ProofResult.NotFinalYet
                     && context.envelope().head().height() == 0;
             Optional<QueryReplay> replay = hasNoBlock
-                    ? Optional.of(QueryReplay.of(query, reader, codecs, genesisState()))
+                    ? Optional.of(contracts.replay(query, genesisState()))
                     : checked.verified().map(verified -> replay(verified, reported));
             if (replay.isPresent() && !isUsable(replay.get(), reported)) {
+                lacksReader = reported.isEmpty() && !replay.get().missingKeys().isEmpty();
                 throw mismatch(replay.get());
             }
             return new Response(checked, replay, reported.isPresent());
@@ -168,12 +166,12 @@ final class RemoteQueries {
         /** The last block of an epoch may have raised the protocol, and with it the versions of the built-in contracts. */
         private QueryReplay replay(Verified verified, Optional<QueryResult> reported) {
             int protocol = verified.checkpoint().config().parameters().protocol();
-            QueryReplay replay = QueryReplay.of(query, reader, codecs, VerifiedState.of(verified, protocol));
+            QueryReplay replay = contracts.replay(query, VerifiedState.of(verified, protocol));
             BlockHeader header = verified.proof().subject();
             boolean mayBeRaised =
                     protocol < Parameters.MAX_PROTOCOL && !header.configHash().equals(header.nextConfigHash());
             return mayBeRaised && reported.isPresent() && !replay.matches(reported.get())
-                    ? QueryReplay.of(query, reader, codecs, VerifiedState.of(verified, Parameters.MAX_PROTOCOL))
+                    ? contracts.replay(query, VerifiedState.of(verified, Parameters.MAX_PROTOCOL))
                     : replay;
         }
 
@@ -244,6 +242,9 @@ final class RemoteQueries {
             } else if (result instanceof ProofResult.Pruned pruned) {
                 throw unprovable(pruned.message() + RemoteProofs.RECENT_TRUST_ADVICE, false);
             }
+            if (!codecs.schemas().containsKey(codec.id().name())) {
+                return unverified().thenApply(this::requireUnknownContract);
+            }
             Optional<? extends Query<?>> shorter = QueryReplay.shorterPage(query);
             if (response.hasResult() || shorter.isEmpty()) {
                 throw unprovable(((ProofResult.Unknown) result).message(), false);
@@ -251,6 +252,14 @@ final class RemoteQueries {
             query = shorter.get(); // a gateway of version 0.10 does not shorten pages itself
             encoded = codec.encode(query);
             return nextRound();
+        }
+
+        /** That the ledger lacks a contract has no proof. It is a failure, so it can pass for no answer. */
+        private QueryResult requireUnknownContract(QueryResult result) {
+            if (result instanceof QueryResult.Reverted reverted && reverted.code().equals("unknown-contract")) {
+                return result;
+            }
+            throw unprovable("the gateway has no proof of the contract " + codec.id(), true);
         }
 
         private <T> CompletableFuture<T> explain(Throwable thrown) {
@@ -277,6 +286,11 @@ final class RemoteQueries {
                     .findFirst();
             if (outdated.isEmpty() && replay.isBuiltIn()) {
                 return failure; // a built-in version has one behaviour, so the gateway is wrong
+            }
+            if (outdated.isEmpty() && lacksReader) {
+                return unprovable(
+                        "the gateway's proof lacks values that the query reads; if it runs version 0.10, upgrade it",
+                        failure.isRetryable());
             }
             RecordContract own = outdated.orElse(replay.contracts().get(0));
             String versions = "the client has version " + own.version() + " of " + own.id()

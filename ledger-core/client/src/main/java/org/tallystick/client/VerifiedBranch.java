@@ -18,7 +18,7 @@ final class VerifiedBranch {
     // Guarded by this.
     private final Map<Long, Hash> blocks = new LinkedHashMap<>();
     private LightClient client;
-    private BlockId newest;
+    private Checkpoint newest;
 
     /** A verified block; the genesis has the hash zero. */
     record BlockId(long height, Hash hash) {}
@@ -34,14 +34,19 @@ final class VerifiedBranch {
     VerifiedBranch(LightClient initial) {
         Checkpoint trusted = initial.trusted();
         this.client = initial;
-        this.newest = new BlockId(trusted.height(), trusted.block());
+        this.newest = trusted;
         if (trusted.height() > 0) {
             blocks.put(trusted.height(), trusted.block());
         }
     }
 
     synchronized Position position() {
-        return new Position(client, newest);
+        return new Position(client, new BlockId(newest.height(), newest.block()));
+    }
+
+    /** Returns the checkpoint of the newest verified block, which may be that of a receipt. */
+    synchronized Checkpoint newestCheckpoint() {
+        return newest;
     }
 
     synchronized Optional<Hash> blockAt(long height) {
@@ -50,9 +55,8 @@ final class VerifiedBranch {
 
     /** Records a verified block, which need not be linked to the checkpoint. No later proof of state may be older. */
     synchronized void onVerified(Verified verified) {
-        long height = verified.proof().attested().height();
-        if (height > newest.height()) {
-            newest = new BlockId(height, verified.attested());
+        if (verified.checkpoint().height() > newest.height()) {
+            newest = verified.checkpoint();
         }
     }
 

@@ -25,6 +25,7 @@ import org.tallystick.internal.client.remote.WireCodec;
 import org.tallystick.model.AccountId;
 
 /** Verified queries of an application's contracts: readers, scopes, reverts, nested queries and releases. */
+@SuppressWarnings("SameNameButDifferent") // the versions of a contract have records with the same names
 class VerifiedQueriesTest extends RemoteFixture {
     /** The version that the client has. */
     public static final class FirstShop extends RecordContract {

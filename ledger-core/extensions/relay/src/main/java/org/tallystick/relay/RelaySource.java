@@ -10,6 +10,7 @@ import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
+import org.tallystick.api.TransactionStatus;
 import org.tallystick.bridge.BridgeContract.Client;
 import org.tallystick.model.LedgerException;
 
@@ -57,9 +58,22 @@ record RelaySource(Ledger ledger) {
                 : height;
     }
 
-    /** Builds a proof that starts in the given epoch. */
+    /** Builds a proof that starts in the given epoch, and is attested as early as possible. */
     ProofResult prove(ProofRequest request, long epoch) {
-        return await(ledger.prove(request.since(epoch)));
+        // Without a link, a node may attest a proof from the genesis with its latest block.
+        boolean mayBeAttestedLater = epoch == 0 && request.links().isEmpty();
+        ProofRequest pinned = mayBeAttestedLater ? linkingItsBlock(request) : request;
+        return await(ledger.prove(pinned.since(epoch)));
+    }
+
+    private ProofRequest linkingItsBlock(ProofRequest request) {
+        if (request.subject() instanceof ProofRequest.Subject.BlockAt block) {
+            return request.linking(block.height());
+        } else if (request.subject() instanceof ProofRequest.Subject.ReceiptOf receipt
+                && await(ledger.status(receipt.id())) instanceof TransactionStatus.Final done) {
+            return request.linking(done.receipt().height());
+        }
+        return request;
     }
 
     /** Builds a proof that continues the client's chain. */

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.ProofRequest.Subject.ValueOf;
 import org.tallystick.api.QueryResult;
@@ -25,6 +26,8 @@ import org.tallystick.internal.common.builtin.BuiltInType;
 import org.tallystick.internal.common.contract.proven.ProvablePages;
 import org.tallystick.internal.common.contract.proven.ProvenState;
 import org.tallystick.internal.common.schema.BuiltInVersions;
+import org.tallystick.internal.limiter.ExecutionLimitError;
+import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
@@ -35,7 +38,8 @@ import org.tallystick.proof.Claim;
 import org.tallystick.proof.VerificationResult.Verified;
 
 /**
- * One run of a query with the client's own contract classes, over verified state. It never runs code from the ledger. Immutable
+ * One run of a query with the client's own contract classes, over verified state. They are loaded and limited as on a node, whose
+ * substitutes for the JDK can give other results than plain Java. It never runs code from the ledger. Immutable
  * once it is returned.
  */
 public final class QueryReplay {
@@ -47,6 +51,7 @@ public final class QueryReplay {
 
     private final Query<?> query;
     private final DiscoveredCodecs codecs;
+    private final UnaryOperator<RecordContract> loader;
     private final VerifiedState state;
     private final Map<ContractId, RecordContract> contracts = new LinkedHashMap<>();
     private final Set<ValueOf> missingKeys = new TreeSet<>(KEY_ORDER);
@@ -77,19 +82,25 @@ public final class QueryReplay {
         }
     }
 
-    private QueryReplay(Query<?> query, DiscoveredCodecs codecs, VerifiedState state) {
+    private QueryReplay(Query<?> query, DiscoveredCodecs codecs, UnaryOperator<RecordContract> loader, VerifiedState state) {
         this.query = query;
+        this.loader = loader;
         this.codecs = codecs;
         this.state = state;
     }
 
-    /** Runs a query on this thread; for a built-in page, the longest one that the state covers. */
-    public static QueryReplay of(Query<?> query, AccountId reader, DiscoveredCodecs codecs, VerifiedState state) {
+    /**
+     * Runs a query on this thread; for a built-in page, the longest one that the state covers.
+     *
+     * @param loader loads an application's contract as a node does; throws {@link IllegalArgumentException} if a node would not
+     */
+    public static QueryReplay of(
+            Query<?> query, AccountId reader, DiscoveredCodecs codecs, UnaryOperator<RecordContract> loader, VerifiedState state) {
         Iterator<? extends Query<?>> candidates =
                 ProvablePages.candidates(query).iterator();
         QueryReplay replay;
         do {
-            replay = new QueryReplay(candidates.next(), codecs, state);
+            replay = new QueryReplay(candidates.next(), codecs, loader, state);
             replay.run(reader);
         } while (!replay.missingKeys.isEmpty() && candidates.hasNext());
         return replay;
@@ -101,15 +112,16 @@ public final class QueryReplay {
     }
 
     private void run(AccountId reader) {
-        RecordContract contract = contractOf(query.getClass());
-        ProvenState view = new ProvenState(this::read, this::contractOf, contract.id(), Optional.of(reader));
         try {
-            Bytes value = contract.query(contract.codec().encode(query), view);
+            RecordContract contract = contractOf(query.getClass());
+            ProvenState view = new ProvenState(this::read, this::contractOf, contract.id(), Optional.of(reader));
+            Bytes request = contracts().get(0).codec().encode(query);
+            Bytes value = ExecutionLimiter.forQuery().run(() -> contract.query(request, view));
             result = Optional.of(new QueryResult.Answer(value, state.block()));
         } catch (ContractRevert e) {
             result = Optional.of(new QueryResult.Reverted(
                     e.code(), e.getMessage(), e.contract().map(by -> new Outcome.Reverted(by, e.code(), e.values()))));
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (RuntimeException | ExecutionLimitError | StackOverflowError e) {
             result = Optional.empty(); // no result of the ledger matches
         }
     }
@@ -127,7 +139,8 @@ public final class QueryReplay {
         return Optional.empty();
     }
 
-    private RecordContract contractOf(Class<?> type) {
+    private RecordContract contractOf(Class<?> asked) {
+        Class<?> type = originalOf(asked);
         try {
             RecordContract own = codecs.contractOf(type);
             RecordContract contract = builtInType(own)
@@ -136,10 +149,19 @@ public final class QueryReplay {
                     .filter(active -> active.codec().types().contains(type))
                     .orElse(own);
             contracts.put(contract.id(), contract);
-            return contract;
+            return builtInType(contract).isPresent() ? contract : loader.apply(contract);
         } catch (IllegalArgumentException e) {
             missingClass = Optional.of(e.getMessage());
             throw e;
+        }
+    }
+
+    /** A loaded contract queries another with its own copy of the record's class. */
+    private Class<?> originalOf(Class<?> type) {
+        try {
+            return Class.forName(type.getName(), false, query.getClass().getClassLoader());
+        } catch (ClassNotFoundException e) {
+            return type;
         }
     }
 
@@ -159,7 +181,7 @@ public final class QueryReplay {
         return List.copyOf(missingKeys);
     }
 
-    /** Why a nested query could not run, with the remedy. */
+    /** Why the query or a nested one could not run, with the remedy. */
     public Optional<String> missingClass() {
         return missingClass;
     }
