@@ -182,7 +182,11 @@ class HonestAndLyingGatewaysTest extends RemoteFixture {
         List<Hash> recoveries = new ArrayList<>();
         Path file = directory.resolve("orders.export");
 
-        node.log("orders").export(0, 1_000, file, (written, total) -> recoveries.add(recover()));
+        node.log("orders").export(0, 1_000, file, (written, total) -> {
+            if (recoveries.isEmpty()) {
+                recoveries.add(recover());
+            }
+        });
 
         assertThat(verify(file, node.trust()).to()).isEqualTo(1_000);
         assertThat(LogExport.verify("orders", file, early.acceptingRecoveries(recoveries)).to())
