@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.tallystick.codec.JsonNode;
-import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.common.codec.GenesisJson;
+import org.tallystick.internal.common.codec.JsonFiles;
 import org.tallystick.internal.common.files.InputFiles;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
@@ -61,7 +61,7 @@ public record TrustFile(Genesis genesis, Checkpoint checkpoint, List<String> pee
      */
     public static TrustFile load(Path file) {
         try (InputStream in = InputFiles.openFileOrPipe(file)) {
-            return parse(JsonText.parse(in.readNBytes(GenesisJson.MAX_BYTES + 1)));
+            return parse(JsonFiles.parse(in));
         } catch (NoSuchFileException e) {
             throw new LedgerException(
                     "there is no trust file " + file + "; get " + NAME + " from the directory of a member's node", e);

@@ -13,7 +13,7 @@ import org.tallystick.model.Bytes;
  * @param to the index after the last entry
  */
 record ExportedRange(String log, long from, long to) {
-    private static final Bytes MAGIC = Bytes.utf8("tallystick/audit");
+    static final Bytes MAGIC = Bytes.utf8("tallystick/audit");
     private static final int VERSION = 1;
 
     /** The maximum size of the encoding. */

@@ -105,8 +105,7 @@ public final class LogExport {
     }
 
     /**
-     * Verifies a whole export file offline. Check that its {@link #from} and {@link #to}, or its {@link #period}, are what you
-     * have asked for.
+     * Verifies a whole export file offline. Then call {@code requireCovers} with the range that you have asked for.
      *
      * @param log the name of the log that you expect
      * @param verifier such as that of a trust file
@@ -211,6 +210,37 @@ public final class LogExport {
     }
 
     /**
+     * Checks that this export has all entries of a range.
+     *
+     * @param to the index after the last entry; {@link Long#MAX_VALUE} for the end of the log
+     * @throws InvalidExportException if it does not
+     */
+    public void requireCovers(long from, long to) {
+        long end = to == Long.MAX_VALUE ? Math.max(from, logSize) : to;
+        require(
+                from() <= from && end <= to(),
+                Reason.BAD_CLAIM,
+                "the export has " + this + ", not " + ExportedRange.describe(from, end));
+    }
+
+    /**
+     * Checks that this export is proven to have all entries of a period.
+     *
+     * @param until exclusive
+     * @throws InvalidExportException if it is not, as when the ledger had no block at the period's end yet
+     */
+    public void requireCovers(Instant since, Instant until) {
+        require(
+                period.filter(proven ->
+                                (from() == 0 || !since.isBefore(proven.since())) && !until.isAfter(proven.until()))
+                        .isPresent(),
+                Reason.BAD_CLAIM,
+                period.map(proven -> "the export is complete only from " + proven.since() + " until " + proven.until())
+                                .orElse("the export covers no period")
+                        + "; ask for an export by time, made after the first block at or after " + until);
+    }
+
+    /**
      * Checks that this export has the entries of a kept head unchanged, with the same senders and times. It compares content, so it
      * also detects a rewrite by all validators together.
      *
@@ -243,7 +273,7 @@ public final class LogExport {
                     digest.finish().equals(kept.digest()),
                     Reason.CONTRADICTION,
                     "the log was rewritten: the export differs from the head in " + entries
-                            + "; keep both exports as evidence");
+                            + "; keep this export, the head and any earlier export as evidence");
         }
     }
 

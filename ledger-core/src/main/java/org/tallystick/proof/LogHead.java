@@ -3,6 +3,7 @@ package org.tallystick.proof;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Map;
@@ -14,6 +15,7 @@ import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.store.LogContract.Segment;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.common.codec.JsonFiles;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
@@ -27,7 +29,6 @@ import org.tallystick.support.AtomicFiles;
  */
 public record LogHead(Hash chainId, String log, long from, long to, Hash digest) {
     private static final int FORMAT = 1;
-    private static final int MAX_BYTES = 4_096;
     private static final Set<String> MEMBERS = Set.of("format", "chain_id", "log", "from", "to", "digest");
 
     /** Checks the name and the range. */
@@ -44,7 +45,7 @@ public record LogHead(Hash chainId, String log, long from, long to, Hash digest)
      */
     public static LogHead load(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            JsonNode root = JsonText.parse(in.readNBytes(MAX_BYTES));
+            JsonNode root = JsonFiles.parse(in);
             Map<String, JsonNode> members = root.object(MEMBERS);
             members.get("format").number(FORMAT, FORMAT);
             return root.create(() -> new LogHead(
@@ -53,6 +54,8 @@ public record LogHead(Hash chainId, String log, long from, long to, Hash digest)
                     members.get("from").number(0, Long.MAX_VALUE),
                     members.get("to").number(0, Long.MAX_VALUE),
                     Hash.fromHex(members.get("digest").text())));
+        } catch (NoSuchFileException e) {
+            throw new LedgerException("there is no head " + file, e);
         } catch (IOException e) {
             throw new LedgerException("the head " + file + " cannot be read: " + e, e);
         } catch (MalformedException e) {

@@ -65,6 +65,10 @@ final class ProofCodec {
             throw new MalformedException("a proof has at most " + MAX_BYTES + " bytes, not " + file.size());
         }
         CanonicalReader in = CanonicalReader.of(file);
+        if (in.take(ExportedRange.MAGIC)) {
+            throw new MalformedException(
+                    "it is an export of a log; verify it with LogExport, or tallystick check-export");
+        }
         if (file.size() < MAGIC.size()
                 || !in.raw("mark of a proof", MAGIC.size()).equals(MAGIC)) {
             throw new MalformedException("it does not begin with " + MAGIC.toUtf8() + " as a proof does");

@@ -139,6 +139,7 @@ class StoresGuideTest {
 
         LightClient verifier = TrustFile.load(trustFile).lightClient(new BftEngine()::finalityVerifier);
         LogExport export = LogExport.verify("audit", file, verifier);
+        export.requireCovers(1_000, 1_010);
         export.forEach(entry -> System.out.println(entry.index() + " " + entry.time() + " " + entry.sender()));
         export.head().save(headFile);
         LogExport later = LogExport.verify("audit", laterFile, verifier);

@@ -51,11 +51,13 @@ final class OwnContracts {
             return true;
         }
         Optional<ContractCodec> codec = codecs.codec(answer.contract());
-        VerifiedState state =
-                VerifiedState.of(verified, verified.checkpoint().config().parameters().protocol());
+        VerifiedState state = VerifiedState.of(
+                verified, verified.checkpoint().config().parameters().protocol());
         try {
             return codec.isEmpty()
-                    || replay(codec.get().query(answer.query()), state).missingKeys().isEmpty();
+                    || replay(codec.get().query(answer.query()), state)
+                            .missingKeys()
+                            .isEmpty();
         } catch (MalformedException readsNothing) {
             return true;
         }

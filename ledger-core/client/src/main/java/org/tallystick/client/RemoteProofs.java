@@ -310,7 +310,8 @@ final class RemoteProofs {
     CompletableFuture<ProofResult> prove(ProofRequest request) {
         boolean isVerified = request.subject() instanceof Subject.HistoryOf
                 ? obstacle().isEmpty()
-                : ProofSubjects.isOfState(request.subject()) && session.settings().verifiesReads();
+                : ProofSubjects.isOfState(request.subject())
+                        && session.settings().verifiesReads();
         if (!isVerified) {
             return fetchUnverified(request);
         }
@@ -333,7 +334,9 @@ final class RemoteProofs {
 
     /** Only a proof of state can be out of date. */
     private IfStale ifStale(ProofRequest request) {
-        return ProofSubjects.isOfState(request.subject()) && !session.settings().allowsStaleReads() ? IfStale.FAIL : IfStale.PROCEED;
+        return ProofSubjects.isOfState(request.subject()) && !session.settings().allowsStaleReads()
+                ? IfStale.FAIL
+                : IfStale.PROCEED;
     }
 
     static GatewayCall<ProofResult> unverified(String path, Bytes body) {
@@ -415,7 +418,9 @@ final class RemoteProofs {
     private CompletableFuture<List<CheckedProof>> askAll(LightClient client, List<Long> links) {
         Checkpoint trusted = client.trusted();
         return session.pool()
-                .askAll(epochsLinking(trusted, links, () -> configured(LightClient.at(trusted, this::verifierFor))), this::grace);
+                .askAll(
+                        epochsLinking(trusted, links, () -> configured(LightClient.at(trusted, this::verifierFor))),
+                        this::grace);
     }
 
     /** A client without a trust file relies on the comparison to detect a fork, so it waits for every gateway. */
@@ -450,7 +455,8 @@ final class RemoteProofs {
     /** Links a request to the checkpoint, and one for state also to the newest verified block. */
     LinkedRequest link(ProofRequest request) {
         Position position = branch.position();
-        long newest = ProofSubjects.isOfState(request.subject()) ? position.newest().height() : 0;
+        long newest =
+                ProofSubjects.isOfState(request.subject()) ? position.newest().height() : 0;
         List<Long> heights = Stream.of(position.client().trusted().height(), newest)
                 .filter(height -> height > 0)
                 .toList();
@@ -459,16 +465,15 @@ final class RemoteProofs {
 
     private CompletableFuture<CheckedProof> fetch(ProofRequest request) {
         LinkedRequest linked = link(request);
-        GatewayCall<CheckedProof> call = verifying(
-                pathOf(request),
-                encode(linked.request()),
-                (in, context) -> {
-                    CheckedProof checked = check(WireCodec.readProofResult(in), linked, context);
-                    if (!checked.verified().map(verified -> contracts.isCovered(request.subject(), verified)).orElse(true)) {
-                        throw AttemptFailure.invalid("its proof lacks values that the query reads");
-                    }
-                    return checked;
-                });
+        GatewayCall<CheckedProof> call = verifying(pathOf(request), encode(linked.request()), (in, context) -> {
+            CheckedProof checked = check(WireCodec.readProofResult(in), linked, context);
+            if (!checked.verified()
+                    .map(verified -> contracts.isCovered(request.subject(), verified))
+                    .orElse(true)) {
+                throw AttemptFailure.invalid("its proof lacks values that the query reads");
+            }
+            return checked;
+        });
         return session.read(call, ifStale(request)).thenCompose(this::accept);
     }
 
@@ -490,7 +495,8 @@ final class RemoteProofs {
         return responses.check(
                 result,
                 client,
-                proof -> ProofSubjects.shows(proof, subject, minHeight) && (!ProofSubjects.isOfState(subject) || ProofSubjects.contains(proof, newest)));
+                proof -> ProofSubjects.shows(proof, subject, minHeight)
+                        && (!ProofSubjects.isOfState(subject) || ProofSubjects.contains(proof, newest)));
     }
 
     /**

@@ -256,7 +256,8 @@ final class RemoteQueries {
 
         /** That the ledger lacks a contract has no proof. It is a failure, so it can pass for no answer. */
         private QueryResult requireUnknownContract(QueryResult result) {
-            if (result instanceof QueryResult.Reverted reverted && reverted.code().equals("unknown-contract")) {
+            if (result instanceof QueryResult.Reverted reverted
+                    && reverted.code().equals("unknown-contract")) {
                 return result;
             }
             throw unprovable("the gateway has no proof of the contract " + codec.id(), true);

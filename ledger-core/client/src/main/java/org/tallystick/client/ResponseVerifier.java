@@ -25,8 +25,7 @@ import org.tallystick.proof.VerificationResult.Verified;
  */
 record ResponseVerifier(LedgerConfig first, LightClient.EpochProofSource epochs) {
     /** Blocks only for a proof that starts thousands of epochs after the trusted one. */
-    CheckedProof check(ProofResult result, LightClient client, Predicate<Proof> isWanted)
-            throws AttemptFailure {
+    CheckedProof check(ProofResult result, LightClient client, Predicate<Proof> isWanted) throws AttemptFailure {
         if (!(result instanceof ProofResult.Created created)) {
             return new CheckedProof(result, Optional.empty());
         }
@@ -63,9 +62,7 @@ record ResponseVerifier(LedgerConfig first, LightClient.EpochProofSource epochs)
     private VerificationResult verifyEpochEnd(Proof proof, LightClient client) {
         Checkpoint trusted = client.trusted();
         LedgerConfig ending = Stream.concat(
-                        Stream.of(
-                                trusted.config(),
-                                first),
+                        Stream.of(trusted.config(), first),
                         proof.steps().stream().map(EpochTransition::next))
                 .filter(config ->
                         ConfigCodec.hash(config).equals(proof.attested().configHash()))

@@ -169,7 +169,8 @@ class HonestAndLyingGatewaysTest extends RemoteFixture {
 
         assertThat(stock(restarted)
                         .get("lamps")
-                        .handle((found, refused) -> refused == null ? found.orElseThrow().text() : "refused")
+                        .handle((found, refused) ->
+                                refused == null ? found.orElseThrow().text() : "refused")
                         .join())
                 .isEqualTo("refused");
     }
@@ -189,7 +190,8 @@ class HonestAndLyingGatewaysTest extends RemoteFixture {
         });
 
         assertThat(verify(file, node.trust()).to()).isEqualTo(1_000);
-        assertThat(LogExport.verify("orders", file, early.acceptingRecoveries(recoveries)).to())
+        assertThat(LogExport.verify("orders", file, early.acceptingRecoveries(recoveries))
+                        .to())
                 .isEqualTo(1_000);
     }
 
@@ -203,7 +205,10 @@ class HonestAndLyingGatewaysTest extends RemoteFixture {
         var signatures = Stream.of(12, 13)
                 .map(key -> RecoveryCertificate.sign(statement, node.chainId(), Town.key(key)))
                 .toList();
-        node.governance().recover(RecoveryCertificate.of(statement, signatures)).join().resultOrThrow();
+        node.governance()
+                .recover(RecoveryCertificate.of(statement, signatures))
+                .join()
+                .resultOrThrow();
         node.ready().join();
         append(1);
         return statement.id(node.chainId());

@@ -103,8 +103,7 @@ class ReplayedQueriesTest extends RemoteFixture {
             String hex = request.forward().toHex();
             int at = hex.lastIndexOf(Bytes.utf8("lamp").toHex());
             request.respond(
-                    200,
-                    Bytes.fromHex(hex.substring(0, at) + Bytes.utf8("wire").toHex() + hex.substring(at + 8)));
+                    200, Bytes.fromHex(hex.substring(0, at) + Bytes.utf8("wire").toHex() + hex.substring(at + 8)));
         });
 
         assertThat(connect(liar.uri(), first.uri()).query(query).join()).isEqualTo("lamp");
@@ -124,11 +123,13 @@ class ReplayedQueriesTest extends RemoteFixture {
 
     @Test
     void aContractThatTheLedgerLacksFailsAsWithoutVerification() {
-        Throwable unverified = catchThrowable(() -> keep(builder(first.uri()).unverifiedReads().connect())
-                .query(new Absent.Ask())
-                .join());
+        Throwable unverified =
+                catchThrowable(() -> keep(builder(first.uri()).unverifiedReads().connect())
+                        .query(new Absent.Ask())
+                        .join());
 
-        assertThat(catchThrowable(() -> connect(first.uri()).query(new Absent.Ask()).join()))
+        assertThat(catchThrowable(
+                        () -> connect(first.uri()).query(new Absent.Ask()).join()))
                 .hasMessage(unverified.getMessage());
     }
 }

@@ -168,6 +168,12 @@ class LogExportTest {
             assertThat(log.indexAt(wanted.since()).join()).isEqualTo(export.from());
             if (wanted.since().isBefore(wanted.until())) {
                 LogExport.Period proven = export.period().orElseThrow();
+                export.requireCovers(wanted.since(), wanted.until());
+                assertRefused(
+                        () -> export.requireCovers(
+                                wanted.since(), proven.until().plusMillis(1)),
+                        Reason.BAD_CLAIM,
+                        "complete only");
                 assertThat(proven.since()).isBeforeOrEqualTo(wanted.since());
                 assertThat(proven.until()).isAfterOrEqualTo(wanted.until());
                 assertThat(within(all, proven)).isEqualTo(within(all, wanted));

@@ -41,7 +41,8 @@ class OutgrownSourceTest {
                 head.height(),
                 head.hash(),
                 head.timestamp().plusSeconds(600))));
-        await().atMost(Duration.ofSeconds(20)).until(() -> source.ledger.config().epoch() > epoch);
+        await().atMost(Duration.ofSeconds(20))
+                .until(() -> source.ledger.config().epoch() > epoch);
     }
 
     @ParameterizedTest

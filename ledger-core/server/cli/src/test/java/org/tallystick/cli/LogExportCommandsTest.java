@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.TrustFile;
 import org.tallystick.cli.internal.command.ControlSocket;
 import org.tallystick.cli.internal.command.RunningNode;
 import org.tallystick.cli.internal.console.Exit;
@@ -55,6 +56,7 @@ class LogExportCommandsTest extends Terminal {
             anExportYieldsItsEntriesAndAHead();
             aLaterExportExtendsTheHead();
             mistakesAreExplained();
+            proofsAreLinkedOnRequest();
         }
         try (Stream<Path> files = Files.list(directory)) {
             assertThat(files.map(file -> file.getFileName().toString())).noneMatch(name -> name.startsWith("."));
@@ -73,6 +75,14 @@ class LogExportCommandsTest extends Terminal {
                 .contains("has entry 1 of the log sales", "no other entries from ");
         assertThat(Instant.parse(member("until", "a", CHECK + "period --trust kept.json")))
                 .isEqualTo(Instant.parse(third));
+        ok("a", CHECK + "period --trust kept.json" + period);
+        ok("a", CHECK + "period --trust kept.json --from 1 --to 2");
+        for (String more : List.of("--from 0", "--from 1", "--since " + second, "--until " + third)) {
+            fails(CHECK + "period --trust kept.json " + more, Exit.REJECTED, "the export has entry 1");
+        }
+        String future = " --since 2999-01-01T00:00:00Z --until 2999-02-01T00:00:00Z";
+        assertThat(ok("a", "log export sales future" + future)).contains("complete only up to the latest block");
+        fails(CHECK + "future --trust kept.json" + future, Exit.REJECTED, "made after the first block");
     }
 
     private void anExportYieldsItsEntriesAndAHead() throws IOException {
@@ -86,7 +96,10 @@ class LogExportCommandsTest extends Terminal {
         assertThat(Files.readString(directory.resolve("out.csv"))).contains("\"'=2\"");
     }
 
-    private void aLaterExportExtendsTheHead() {
+    private void aLaterExportExtendsTheHead() throws IOException {
+        for (Path edited : List.of(directory.resolve("head"), directory.resolve("kept.json"))) {
+            Files.writeString(edited, "\uFEFF" + Files.readString(edited).replace("\n", "\r\n"));
+        }
         ok("a", "log append sales four");
         ok("a", "log export sales second");
 
@@ -109,6 +122,20 @@ class LogExportCommandsTest extends Terminal {
         fails("log export sales missing/third", Exit.USAGE, "missing does not exist");
         fails("log export sales third --since 2026-01-31", Exit.USAGE, "needs a time with its zone");
         fails("log export sales third --from 9", Exit.USAGE, "has 4 entries");
+    }
+
+    private void proofsAreLinkedOnRequest() {
+        long height =
+                TrustFile.load(directory.resolve("kept.json")).checkpoint().height();
+        ok("a", "kv put prices apple 120");
+        ok("a", "log prove sales 0 entry --link " + height);
+        ok("a", "kv prove prices apple value --link " + height);
+
+        for (String proof : List.of("entry", "value")) {
+            assertThat(ok("a", "check-proof " + proof + " --trust kept.json --require-continuity"))
+                    .contains("is linked to your checkpoint");
+        }
+        assertThat(type("a", "check-proof first --trust kept.json").err()).contains("tallystick check-export");
     }
 
     private void fails(String command, Exit exit, String message) {

@@ -82,7 +82,8 @@ public final class QueryReplay {
         }
     }
 
-    private QueryReplay(Query<?> query, DiscoveredCodecs codecs, UnaryOperator<RecordContract> loader, VerifiedState state) {
+    private QueryReplay(
+            Query<?> query, DiscoveredCodecs codecs, UnaryOperator<RecordContract> loader, VerifiedState state) {
         this.query = query;
         this.loader = loader;
         this.codecs = codecs;
@@ -95,7 +96,11 @@ public final class QueryReplay {
      * @param loader loads an application's contract as a node does; throws {@link IllegalArgumentException} if a node would not
      */
     public static QueryReplay of(
-            Query<?> query, AccountId reader, DiscoveredCodecs codecs, UnaryOperator<RecordContract> loader, VerifiedState state) {
+            Query<?> query,
+            AccountId reader,
+            DiscoveredCodecs codecs,
+            UnaryOperator<RecordContract> loader,
+            VerifiedState state) {
         Iterator<? extends Query<?>> candidates =
                 ProvablePages.candidates(query).iterator();
         QueryReplay replay;

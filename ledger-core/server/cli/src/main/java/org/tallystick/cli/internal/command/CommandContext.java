@@ -148,6 +148,11 @@ public final class CommandContext {
         console.ifPresent(own -> own.superviseUntil(stop));
     }
 
+    /** Removes a file when the CLI's own process ends, also on a signal. */
+    public void deleteAtExit(Path file) {
+        console.ifPresent(own -> file.toFile().deleteOnExit());
+    }
+
     /** Returns standard error if it is a terminal, and otherwise a writer that discards its output. */
     public PrintWriter terminal() {
         return console.filter(ProcessConsole::isErrorOnTerminal).isPresent()

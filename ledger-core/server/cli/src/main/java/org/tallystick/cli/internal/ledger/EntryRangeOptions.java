@@ -9,10 +9,11 @@ import java.util.function.BiConsumer;
 import org.tallystick.api.AppendOnlyLog;
 import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.contract.store.LogContract;
+import org.tallystick.proof.LogExport;
 import picocli.CommandLine.Option;
 
 /** The options that select the entries of a log by index or by time. */
-final class EntryRangeOptions {
+public final class EntryRangeOptions {
     @Option(names = "--from", paramLabel = "INDEX", description = "The first entry. Default: 0.")
     private Long from;
 
@@ -68,6 +69,32 @@ final class EntryRangeOptions {
                 until == null ? Instant.MAX : parse("--until", until),
                 file,
                 progress);
+    }
+
+    /** Returns a sentence, after a space, if the ledger has not reached the period's end; otherwise nothing. */
+    String describeOpenEnd(Instant latestBlock) {
+        return until != null && parse("--until", until).isAfter(latestBlock.plusMillis(1))
+                ? " It is complete only up to the latest block, of " + latestBlock
+                        + "; export again after a later write."
+                : "";
+    }
+
+    /** Rejects an export that lacks a part of the range, unless no option is given. */
+    public void requireCoveredBy(LogExport export) {
+        requireConsistent();
+        if (from == null && to == null && since == null && until == null) {
+            return;
+        }
+        // An end that is given as a time needs no index, and a missing one is that of the log.
+        long first = since == null ? Objects.requireNonNullElse(from, 0L) : export.from();
+        export.requireCovers(
+                first, until == null ? Objects.requireNonNullElse(to, Long.MAX_VALUE) : Math.max(first, export.to()));
+        if (since != null || until != null) {
+            Instant start = since == null
+                    ? export.period().map(LogExport.Period::since).orElse(Instant.MAX)
+                    : parse("--since", since);
+            export.requireCovers(start, until == null ? start : parse("--until", until));
+        }
     }
 
     private void requireConsistent() {

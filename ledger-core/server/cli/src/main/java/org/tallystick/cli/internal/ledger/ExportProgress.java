@@ -41,7 +41,7 @@ final class ExportProgress implements Closeable {
         Path file = fileOf(export);
         Files.deleteIfExists(file.getParent().toRealPath().resolve(file.getFileName())); // names a missing directory
         Files.write(file, new byte[SIZE], StandardOpenOption.CREATE_NEW);
-        program.superviseUntil(file.toFile()::delete);
+        program.deleteAtExit(file);
         ExportProgress progress = new ExportProgress(file, program.terminal());
         progress.drawing.start();
         return progress;

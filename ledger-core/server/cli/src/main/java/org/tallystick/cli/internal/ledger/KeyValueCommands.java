@@ -18,6 +18,7 @@ import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.ProofRequest;
 import org.tallystick.cli.internal.command.RunningNode;
 import org.tallystick.cli.internal.console.CallerFiles;
 import org.tallystick.cli.internal.console.Exit;
@@ -40,6 +41,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
+import org.tallystick.proof.KeyValueProof;
 import org.tallystick.schema.RecordValue;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -253,10 +255,19 @@ public final class KeyValueCommands implements NamedStoreCommand.Family {
         @Parameters(index = "2", paramLabel = "FILE", description = "The proof.")
         private Path file;
 
+        @Mixin
+        private LinkOption link;
+
         @Override
         Reply execute(RunningNode node) throws IOException {
+            ProofRequest request = ProofRequest.value(KeyValueContract.ID, KeyValueProof.stateKey(name, key));
             return writeProof(
-                    file, node.ledger().keyValueStore(name).prove(key).join().toBytes());
+                    file,
+                    node.ledger()
+                            .prove(link.applyTo(request))
+                            .join()
+                            .resultOrThrow()
+                            .toBytes());
         }
     }
 

@@ -165,10 +165,15 @@ public final class LogCommands implements NamedStoreCommand.Family {
         @Parameters(index = "2", paramLabel = "FILE", description = "The proof.")
         private Path file;
 
+        @Mixin
+        private LinkOption link;
+
         @Override
         Reply execute(RunningNode node) throws IOException {
             requireEntry(node);
-            return writeProof(file, node.ledger().log(name).prove(index).join().toBytes());
+            return writeProof(
+                    file,
+                    node.ledger().log(name).prove(index, link::applyTo).join().toBytes());
         }
     }
 
@@ -188,10 +193,11 @@ public final class LogCommands implements NamedStoreCommand.Family {
         @Override
         Reply execute(RunningNode node) {
             requireExists(node);
+            String openEnd = range.describeOpenEnd(node.ledger().head().timestamp());
             long count = range.export(
                     node.ledger().log(name), file, (written, total) -> ExportProgress.report(file, written, total));
-            return Reply.ok(file + " contains " + count + (count == 1 ? " entry" : " entries")
-                            + ". Verify it with tallystick check-export.")
+            return Reply.ok(file + " contains " + count + (count == 1 ? " entry" : " entries") + "." + openEnd
+                            + " Verify it with tallystick check-export.")
                     .with("file", file)
                     .with("entries", Long.toString(count));
         }

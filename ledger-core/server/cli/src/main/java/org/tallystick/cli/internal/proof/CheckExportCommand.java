@@ -15,6 +15,7 @@ import org.tallystick.cli.internal.command.CommandContext;
 import org.tallystick.cli.internal.command.Local;
 import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.cli.internal.console.Reply;
+import org.tallystick.cli.internal.ledger.EntryRangeOptions;
 import org.tallystick.codec.JsonText;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.SafeText;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Parameters;
         name = "check-export",
         description = {
             "Check an export of a log offline.",
-            "Contacts no node. Writes nothing unless the whole export is proven, and exits with 11 if it is not."
+            "With a range, rejects an export that lacks a part of it. Contacts no node. Writes nothing unless the whole export is proven, and exits with 11 if it is not."
         })
 public final class CheckExportCommand implements Local {
     @Parameters(index = "0", paramLabel = "NAME", description = "The name of the log that you expect.")
@@ -44,6 +45,9 @@ public final class CheckExportCommand implements Local {
 
     @Mixin
     private TrustOptions trust;
+
+    @Mixin
+    private EntryRangeOptions range;
 
     @Option(names = "--jsonl", paramLabel = "FILE", description = "Write the entries into a new JSON Lines file.")
     private Path jsonLines;
@@ -70,6 +74,7 @@ public final class CheckExportCommand implements Local {
         LightClient verifier = trust.lightClient();
         try {
             LogExport export = LogExport.verify(name, file, verifier);
+            range.requireCoveredBy(export);
             kept.ifPresent(export::requireExtends);
             Optional.ofNullable(jsonLines).ifPresent(export::writeJsonLines);
             Optional.ofNullable(csv).ifPresent(export::writeCsv);
@@ -114,6 +119,9 @@ public final class CheckExportCommand implements Local {
         lines.addAll(signers.lines());
         lines.add(kept.map(head -> "The " + (head.to() - head.from()) + " entries of your head are unchanged.")
                 .orElse("No kept head was compared, so this does not show that earlier exports had the same entries."));
+        Stream.of(jsonLines, csv, newHead)
+                .filter(Objects::nonNull)
+                .forEach(target -> lines.add("Wrote " + target + "."));
         Map<String, Object> json = JsonText.object(
                 "log", export.log(),
                 "from", Long.toString(export.from()),

@@ -18,6 +18,7 @@ import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.cli.internal.console.Ids;
 import org.tallystick.cli.internal.console.Reply;
 import org.tallystick.cli.internal.ledger.ContractCommands;
+import org.tallystick.cli.internal.ledger.LinkOption;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.common.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
@@ -26,6 +27,7 @@ import org.tallystick.proof.Proof;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -35,8 +37,8 @@ public final class ProveCommand implements Remote {
     @Option(names = "--since", paramLabel = "EPOCH", description = "The epoch of the verifier's checkpoint.")
     private long sinceEpoch;
 
-    @Option(names = "--link", paramLabel = "HEIGHT", description = "The height of the verifier's checkpoint.")
-    private long[] links = {};
+    @Mixin
+    private LinkOption link;
 
     @Option(names = "--anchor", description = "Include the earliest covering anchor; anchor add can add it later.")
     private boolean withAnchor;
@@ -55,7 +57,7 @@ public final class ProveCommand implements Remote {
     @Override
     public Reply run(RunningNode node) throws IOException, MalformedException {
         ProofResult result = node.ledger()
-                .prove(request(node).since(sinceEpoch).linking(links))
+                .prove(link.applyTo(request(node).since(sinceEpoch)))
                 .join();
         if (!(result instanceof ProofResult.Created made)) {
             throw Exit.REJECTED.because("there is no proof: " + reason(result));
@@ -102,7 +104,7 @@ public final class ProveCommand implements Remote {
             return Optional.empty();
         }
         ProofRequest request =
-                ProofRequest.schemas(height, released).since(sinceEpoch).linking(links);
+                link.applyTo(ProofRequest.schemas(height, released).since(sinceEpoch));
         return Optional.of(ledger.prove(request).join().resultOrThrow());
     }
 

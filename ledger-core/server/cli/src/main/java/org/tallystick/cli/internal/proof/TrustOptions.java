@@ -113,8 +113,8 @@ public final class TrustOptions {
                 trust().hasCheckpoint()
                         ? "the proof rests on " + founder()
                                 + " alone, the only validator of the genesis, and the ledger"
-                                + " has other validators now; ask for a new proof, or give --accept-one-signer to rely on"
-                                + " that one key"
+                                + " has other validators now, so that key could have forged it; ask for a new proof, or give"
+                                + " --accept-one-signer to rely on that one key"
                         : genesisHasOneSigner();
             case NOT_LINKED ->
                 "the proof is not linked to your checkpoint, so it may be of another history; ask for one that is made"

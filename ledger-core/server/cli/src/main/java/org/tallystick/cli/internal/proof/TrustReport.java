@@ -123,7 +123,7 @@ public final class TrustReport {
         long power = set.powerOf(i -> verified.attestors().contains(set.get(i)));
         String needed = set.hasPowers()
                 ? "with a power of " + power + " of " + set.totalPower() + "; " + set.quorum() + " is needed"
-                : engine.requiredOnline(set) + " are needed";
+                : engine.requiredOnline(set) + (engine.requiredOnline(set) == 1 ? " is needed" : " are needed");
         return "Attested by " + verified.attestors().size() + " of " + set.size() + " validators (" + needed + "): "
                 + verified.attestors().stream()
                         .map(validator -> SafeText.quote(validator.name()))

@@ -54,7 +54,9 @@ final class ReceiptProofs {
     private synchronized CompletableFuture<ProvenBlock> blockOf(Key key) {
         CompletableFuture<ProvenBlock> block = blocks.get(key);
         if (block == null || block.isCompletedExceptionally()) {
-            block = ledger.prove(ProofRequest.block(key.height()).since(key.trustedEpoch()).linking(key.height()))
+            block = ledger.prove(ProofRequest.block(key.height())
+                            .since(key.trustedEpoch())
+                            .linking(key.height()))
                     .thenCombine(
                             ledger.chain().block(key.height()),
                             (finality, stored) ->
