@@ -78,6 +78,8 @@ module org.tallystick.core {
             org.tallystick.node,
             org.tallystick.spring,
             org.tallystick.testkit;
+    exports org.tallystick.internal.common.contract.entries to
+            org.tallystick.cli;
     exports org.tallystick.internal.common.crypto to
             org.tallystick.anchor,
             org.tallystick.attachments,

@@ -22,7 +22,7 @@ import org.tallystick.contract.store.LogContract;
 import org.tallystick.contract.store.LogContract.Segment;
 import org.tallystick.contract.store.LogEntry;
 import org.tallystick.internal.common.codec.NewFile;
-import org.tallystick.internal.common.contract.EntryText;
+import org.tallystick.internal.common.contract.entries.EntryText;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;

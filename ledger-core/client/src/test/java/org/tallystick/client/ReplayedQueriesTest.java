@@ -36,6 +36,7 @@ class ReplayedQueriesTest extends RemoteFixture {
 
         private final StateMap<Long, String> sales = table("sales", Long.class, String.class);
 
+        @SuppressWarnings("StringCaseLocaleUsage") // a node substitutes the root locale
         public Sales() {
             super("sales", 1);
             voidCall(Sell.class, (sell, context) -> sales.put(context, sell.number(), sell.product()));

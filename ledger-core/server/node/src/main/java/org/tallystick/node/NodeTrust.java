@@ -55,8 +55,14 @@ record NodeTrust(NodeSettings settings) {
         }
         try (InputStream in = InputFiles.openFileOrPipe(file)) {
             byte[] content = in.readNBytes(GenesisJson.MAX_BYTES + 1);
-            boolean isJson = content.length > 0 && content[0] == '{';
-            return Optional.of(isJson ? TrustFile.load(file).checkpoint() : Checkpoint.read(Bytes.wrap(content)));
+            if (content.length > 0 && content[0] == 't') { // as a checkpoint file begins, and no JSON object
+                return Optional.of(Checkpoint.read(Bytes.wrap(content)));
+            }
+            TrustFile trust = TrustFile.load(file);
+            if (!trust.hasCheckpoint()) {
+                throw new MalformedException("it has only a genesis");
+            }
+            return Optional.of(trust.checkpoint());
         } catch (IOException | MalformedException | LedgerException e) {
             throw settings.wrong(
                     Setting.CHECKPOINT, "expected a trust file, or a file of tallystick checkpoint: " + e.getMessage());

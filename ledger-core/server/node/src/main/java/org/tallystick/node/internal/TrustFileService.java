@@ -10,6 +10,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
 import org.tallystick.api.TrustFile;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.Validator;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.support.BackgroundTask;
@@ -47,6 +48,7 @@ public final class TrustFileService implements LedgerService {
     private boolean isClosed;
     private Optional<Checkpoint> joining = Optional.empty();
     private long nextWriteNanos;
+    private long startHeight;
 
     /**
      * Creates the service of a node.
@@ -71,6 +73,7 @@ public final class TrustFileService implements LedgerService {
     @Override
     public synchronized void start(Ledger node) {
         ledger = node;
+        startHeight = node.governance().checkpoint().height();
         runtime = node.operations().newRuntime("tallystick-trust");
         nextWriteNanos = runtime.nanoTime();
         RetryPolicy policy = RetryPolicy.of(
@@ -175,7 +178,12 @@ public final class TrustFileService implements LedgerService {
     }
 
     private boolean isSafeWhileBehind(Checkpoint newest) {
-        return newest.config().validators().size() > 1
+        List<Validator> validators = newest.config().validators().validators();
+        // A sole validator may close after its first blocks, before it was seen to be ready.
+        boolean hasWrittenAlone = isClosed
+                && newest.height() > startHeight
+                && validators.get(0).node().equals(ledger.nodeId());
+        return (validators.size() > 1 || hasWrittenAlone)
                 && stored.filter(known -> known.height() > newest.height()).isEmpty();
     }
 

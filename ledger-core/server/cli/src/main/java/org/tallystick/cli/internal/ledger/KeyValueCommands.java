@@ -34,7 +34,7 @@ import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.KeyValueContract.KeyChanged;
 import org.tallystick.contract.store.StoreRecords;
 import org.tallystick.contract.store.WriteAccess;
-import org.tallystick.internal.common.contract.EntryText;
+import org.tallystick.internal.common.contract.entries.EntryText;
 import org.tallystick.internal.common.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;

@@ -20,7 +20,7 @@ import org.tallystick.contract.store.LogContract;
 import org.tallystick.contract.store.LogEntry;
 import org.tallystick.contract.store.StoreRecords;
 import org.tallystick.contract.store.WriteAccess;
-import org.tallystick.internal.common.contract.EntryText;
+import org.tallystick.internal.common.contract.entries.EntryText;
 import org.tallystick.internal.common.schema.ValueJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;

@@ -17,6 +17,14 @@ final class DocComments {
 
     private static final Pattern INDENTATION = Pattern.compile("(?m)^ +");
     private static final Pattern STYLE_COMMENT = Pattern.compile("(?m)^/\\*[^*\n]*\\*/$");
+    /**
+     * A type cast; text that stays as it is; or punctuation with its spaces. The rest of a line stays after anything that may begin
+     * a template or a regular expression.
+     */
+    private static final Pattern TOKEN = Pattern.compile("(?m)/\\*\\* @type .*?\\*/ "
+            + "|(^(?:import|export) \\{[^}]*+}.*|'[^'\\\\\n]*+(?:\\\\.[^'\\\\\n]*+)*+'|[`\"/].*)"
+            + "| *+([=,:{}()?;<>&|\\[\\]]) *+");
+
     private static final String END = "*/";
 
     private DocComments() {}
@@ -24,6 +32,11 @@ final class DocComments {
     /** Removes the comments of a style sheet that occupy exactly one line, and preserves its line breaks. */
     static String removedFromSheet(String sheet) {
         return STYLE_COMMENT.matcher(sheet).replaceAll("");
+    }
+
+    /** Removes type casts, and the spaces around punctuation, from a module without other comments. Preserves line breaks. */
+    static String compacted(String module) {
+        return TOKEN.matcher(module).replaceAll("$1$2");
     }
 
     /** Removes indentation, and comments that end a line. Preserves line breaks, so line numbers in errors stay correct. */

@@ -216,9 +216,9 @@ public final class StaticFiles {
 
     private Bytes asServed(String file) {
         if (file.equals(ENTRY_POINT)) {
-            return Bytes.utf8(ModuleBundle.of(file, PATHS::contains, StaticFiles::ownModule));
+            return Bytes.utf8(DocComments.compacted(ModuleBundle.of(file, PATHS::contains, StaticFiles::ownModule)));
         } else if (file.endsWith(".js") && PATHS.contains(file)) {
-            return Bytes.utf8(ownModule(file));
+            return Bytes.utf8(DocComments.compacted(ownModule(file)));
         } else if (file.endsWith(".css")) {
             String folder = file.substring(0, file.lastIndexOf('/') + 1);
             String sheet = StyleImports.resolvedIn(

@@ -23,6 +23,16 @@ class DocCommentsTest {
     }
 
     @Test
+    void spacesAndCastsGoButLiteralsAndImportsStay() {
+        String imports = "import {\nfirst, second } from './a.js';\n";
+
+        assertThat(DocComments.compacted(imports
+                        + "const a = /** @type {Page} */ (b) ? 'c, \\' = d' : e - -1;\n"
+                        + "say(x, `f = ${g}`, h);\nsplit(y, /, /, z);\n"))
+                .isEqualTo(imports + "const a=(b)?'c, \\' = d':e - -1;\nsay(x,`f = ${g}`, h);\nsplit(y,/, /, z);\n");
+    }
+
+    @Test
     void aStyleSheetLosesOnlyCommentsThatFillALine() {
         String rule = "/* One. */ a { color: red; } /* Two. */\n";
 

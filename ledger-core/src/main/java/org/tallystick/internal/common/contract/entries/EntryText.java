@@ -1,4 +1,4 @@
-package org.tallystick.internal.common.contract;
+package org.tallystick.internal.common.contract.entries;
 
 import java.util.Map;
 import java.util.regex.Pattern;
