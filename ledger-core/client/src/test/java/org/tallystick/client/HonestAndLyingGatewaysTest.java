@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.tallystick.fixtures.Town.FAMILY;
 
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,6 +36,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.LogExport;
+import org.tallystick.proof.LogExportWriter;
 
 /** Reads and exports with gateways that hang, lie or limit a reader, and across epochs. */
 class HonestAndLyingGatewaysTest extends RemoteFixture {
@@ -176,18 +179,24 @@ class HonestAndLyingGatewaysTest extends RemoteFixture {
     }
 
     @Test
-    void anExportSpansARecovery() {
+    void anExportSpansARecovery() throws Exception {
         openWithStores("");
         append(1_000);
         LightClient early = node.trust().lightClient(new BftEngine()::finalityVerifier);
         List<Hash> recoveries = new ArrayList<>();
         Path file = directory.resolve("orders.export");
 
-        node.log("orders").export(0, 1_000, file, (written, total) -> {
-            if (recoveries.isEmpty()) {
+        LogExportWriter writer = new LogExportWriter("orders", 0, 1_000, (query, epoch, links) -> {
+            if (links.length > 0 && recoveries.isEmpty()) { // between the first two pages
                 recoveries.add(recover());
             }
+            ProofRequest request = ProofRequest.answer(
+                    LogContract.ID, new LogContract().codec().encode(query));
+            return node.prove(request.since(epoch).linking(links)).thenApply(ProofResult::resultOrThrow);
         });
+        try (OutputStream out = Files.newOutputStream(file)) {
+            writer.write(0, 1_000, out, written -> {});
+        }
 
         assertThat(verify(file, node.trust()).to()).isEqualTo(1_000);
         assertThat(LogExport.verify("orders", file, early.acceptingRecoveries(recoveries))

@@ -135,7 +135,7 @@ final class CommandCatalog {
     private static String commandList() {
         StringBuilder text = new StringBuilder();
         for (Task task : TASKS) {
-            text.append("%n%s:%n".formatted(task.heading()));
+            text.append("%s:%n".formatted(task.heading()));
             for (Class<?> command : task.commands()) {
                 String summary = command.getAnnotation(Command.class).description()[0];
                 text.append("  %-13s%s%n".formatted(nameOf(command), summary));

@@ -307,6 +307,8 @@ class BrowsingCommandsTest {
         String grant = "propose call access GrantToGuest holder.role=payer holder.account=bob terms.upTo=unlimited";
 
         assertThat(ok(grant + " holder.scope=north")).contains(idOf(BOB) + " (bob)");
+        Projection projection = node.ledger().service(Projection.class).orElseThrow();
+        await().atMost(Duration.ofMinutes(2)).until(() -> projection.lag().blocks() == 0);
 
         assertThat(ok("show account bob"))
                 .contains("Roles:        payer for north")

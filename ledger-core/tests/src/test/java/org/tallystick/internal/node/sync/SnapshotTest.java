@@ -298,7 +298,9 @@ class SnapshotTest extends SnapshotTestBase {
                 chain.head().hash(),
                 genesis.config());
         joiner = new SnapshotDownloader(
-                LightClient.at(trusted, new SequencerEngine()::finalityVerifier).acceptingUnlinkedHistory().with(new MockVerifier()),
+                LightClient.at(trusted, new SequencerEngine()::finalityVerifier)
+                        .acceptingUnlinkedHistory()
+                        .with(new MockVerifier()),
                 (offer, isEpochProof) -> Optional.empty(),
                 new SnapshotStagingArea(store),
                 current);
