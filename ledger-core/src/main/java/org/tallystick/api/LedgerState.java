@@ -78,8 +78,10 @@ public interface LedgerState extends ContractCodecs, QueryClient {
      * @param furtherKeys are proven too, for a verifier whose version of the contract reads them
      */
     @Experimental
-    CompletableFuture<ProvenQuery> proveQuery(
-            AccountId reader, ProofRequest request, List<ProofRequest.Subject.ValueOf> furtherKeys);
+    default CompletableFuture<ProvenQuery> proveQuery(
+            AccountId reader, ProofRequest request, List<ProofRequest.Subject.ValueOf> furtherKeys) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("only a node proves a reader's query"));
+    }
 
     /**
      * Returns a client for the state after an earlier block, which this node's {@link Retention} must cover. Its results cannot

@@ -23,7 +23,7 @@ import org.tallystick.node.SettingsFile;
 import org.tallystick.node.internal.DefaultLedger;
 import org.tallystick.node.internal.JoinCheckpoint;
 import org.tallystick.node.internal.MemberCard;
-import org.tallystick.node.internal.tenant.TenantFiles;
+import org.tallystick.node.internal.StoreNames;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.storage.internal.DirectoryLock;
 import org.tallystick.support.AtomicFiles;
@@ -79,7 +79,7 @@ final class NodeDirectory implements AutoCloseable {
     private boolean hasRun() {
         Path watermarks = settings.path(Setting.WATERMARKS);
         return settings.storage().hasDatabase()
-                || Files.exists(settings.file(TenantFiles.STORE_MARKER))
+                || Files.exists(settings.file(StoreNames.MARKER))
                 || (watermarks.startsWith(path()) && Files.exists(watermarks) && Files.exists(genesisFile()));
     }
 

@@ -4,7 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
 import org.tallystick.node.internal.DirectoryUsage;
-import org.tallystick.node.internal.tenant.TenantFiles;
+import org.tallystick.node.internal.StoreNames;
 import org.tallystick.storage.attachments.FileAttachmentStore;
 import org.tallystick.storage.rocksdb.RocksDbMemory;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
@@ -23,8 +23,8 @@ record NodeDisk(RocksDbStorage storage, FileAttachmentStore attachments) {
     /** Variant for a tenant whose usage of the host's database also counts towards the quota. */
     static NodeDisk of(NodeSettings settings, LongSupplier elsewhere) {
         MirrorDirectory.requireApart(settings);
-        RocksDbStorage storage = RocksDbStorage.at(settings.file(TenantFiles.STORE))
-                .withMarker(settings.file(TenantFiles.STORE_MARKER), settings.declaredLosses());
+        RocksDbStorage storage = RocksDbStorage.at(settings.file(StoreNames.DIRECTORY))
+                .withMarker(settings.file(StoreNames.MARKER), settings.declaredLosses());
         Path attachments = settings.file("attachments");
         return settings.bytes(Setting.QUOTA_MB, quota -> {
             if (quota == 0) {
@@ -41,7 +41,7 @@ record NodeDisk(RocksDbStorage storage, FileAttachmentStore attachments) {
 
     /** Whether the node has run before, even if its store is absent now. */
     static boolean hasHadStore(NodeSettings settings) {
-        return Files.exists(settings.file(TenantFiles.STORE)) || Files.exists(settings.file(TenantFiles.STORE_MARKER));
+        return Files.exists(settings.file(StoreNames.DIRECTORY)) || Files.exists(settings.file(StoreNames.MARKER));
     }
 
     /** Returns a copy that shares RocksDB memory with other stores. */

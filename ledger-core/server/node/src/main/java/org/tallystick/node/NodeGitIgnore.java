@@ -10,6 +10,7 @@ import org.tallystick.api.TrustFile;
 import org.tallystick.node.internal.JoinCheckpoint;
 import org.tallystick.node.internal.JoiningConsent;
 import org.tallystick.node.internal.MemberCard;
+import org.tallystick.node.internal.StoreNames;
 import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.signers.DeviceSigner;
 import org.tallystick.support.GitIgnore;
@@ -22,8 +23,8 @@ final class NodeGitIgnore {
     private static final List<String> OF_EVERY_NODE =
             List.of(Setting.GENESIS.preset(), MemberCard.FILE, JoiningConsent.FILE, "lock", "lock.socket", "control");
     private static final List<String> OF_ONE_LEDGER = List.of(
-            TenantFiles.STORE,
-            TenantFiles.STORE_MARKER,
+            StoreNames.DIRECTORY,
+            StoreNames.MARKER,
             TenantFiles.VAULT,
             TrustFile.NAME,
             TrustFile.NAME + ".draft",

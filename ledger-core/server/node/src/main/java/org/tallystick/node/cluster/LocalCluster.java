@@ -33,6 +33,7 @@ import org.tallystick.model.Validator;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.internal.PortReservations;
+import org.tallystick.node.internal.StoreNames;
 import org.tallystick.node.internal.setup.TestNetworkWriter;
 import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.spi.consensus.ConsensusEngine;
@@ -349,7 +350,7 @@ public final class LocalCluster implements AutoCloseable {
      * node is stopped.
      */
     public RocksDbStorage storage(int index) {
-        return RocksDbStorage.at(directory(index).resolve(TenantFiles.STORE));
+        return RocksDbStorage.at(directory(index).resolve(StoreNames.DIRECTORY));
     }
 
     /** Returns the vault holding a node's attachment root key, stored in the file {@code vault}. */

@@ -9,7 +9,6 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.common.files.InputFiles;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
-import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.support.AtomicFiles;
 
@@ -26,8 +25,8 @@ public record JoinCheckpoint(Path directory) {
     /** Returns whether the node has never run, or has yet to reach the checkpoint. */
     public boolean isJoining() {
         return Files.exists(file())
-                || (Files.notExists(directory.resolve(TenantFiles.STORE))
-                        && Files.notExists(directory.resolve(TenantFiles.STORE_MARKER)));
+                || (Files.notExists(directory.resolve(StoreNames.DIRECTORY))
+                        && Files.notExists(directory.resolve(StoreNames.MARKER)));
     }
 
     /** Stores the checkpoint of a trust file, if it has one above the genesis and the node is joining. Returns whether it did. */

@@ -20,7 +20,7 @@ import org.tallystick.node.SettingsFile;
 import org.tallystick.node.internal.JoinCheckpoint;
 import org.tallystick.node.internal.JoiningConsent;
 import org.tallystick.node.internal.MemberCard;
-import org.tallystick.node.internal.tenant.TenantFiles;
+import org.tallystick.node.internal.StoreNames;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.support.AtomicFiles;
 import picocli.CommandLine.Option;
@@ -66,7 +66,7 @@ final class NetworkJoiner {
     }
 
     static boolean hasRun(NodeSettings settings) {
-        return Files.exists(settings.file(TenantFiles.STORE)) || Files.exists(settings.file(TenantFiles.STORE_MARKER));
+        return Files.exists(settings.file(StoreNames.DIRECTORY)) || Files.exists(settings.file(StoreNames.MARKER));
     }
 
     /** Stores the genesis, the checkpoint and the peers, and returns what the operator must review. */

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.LedgerException;
+import org.tallystick.node.internal.StoreNames;
 import org.tallystick.spi.storage.AttachmentStore;
 import org.tallystick.spi.storage.Storage;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
@@ -24,12 +25,6 @@ import org.tallystick.support.AtomicFiles;
  * @param home the host's directory
  */
 public record TenantFiles(Path home) {
-    /** The store's subdirectory, for both tenants and single nodes. */
-    public static final String STORE = "store";
-
-    /** Marker file that records that a store has existed. */
-    public static final String STORE_MARKER = "store.witness";
-
     /** The file holding the tenant's attachment root key. */
     public static final String VAULT = "vault";
 
@@ -116,7 +111,7 @@ public record TenantFiles(Path home) {
         if (Files.exists(stagingDirectoryOf(tenant))) {
             AtomicFiles.rename(stagingDirectoryOf(tenant), directory);
         }
-        Path store = directory.resolve(STORE);
+        Path store = directory.resolve(StoreNames.DIRECTORY);
         AtomicFiles.deleteTree(store.resolve(RESTORING));
         Path restored = store.resolve(RESTORED);
         for (String part : AtomicFiles.namesIn(restored)) {
@@ -133,7 +128,7 @@ public record TenantFiles(Path home) {
      * starts a new journal, because no peer may have the blocks of its later votes; its signing watermark still applies.
      */
     public static void prepareRestore(Path directory, Genesis genesis, Consumer<Storage> restore) throws IOException {
-        Path store = createDirectory(directory.resolve(STORE)); // renames must stay within the volume
+        Path store = createDirectory(directory.resolve(StoreNames.DIRECTORY)); // renames must stay within the volume
         Path work = store.resolve(RESTORING);
         AtomicFiles.deleteTree(work);
         try {
@@ -152,13 +147,13 @@ public record TenantFiles(Path home) {
 
     /** Whether {@link #complete} would replace a tenant's database; true if this cannot be determined. */
     public boolean hasPreparedRestore(String name) {
-        return !Files.notExists(of(name).resolve(STORE).resolve(RESTORED));
+        return !Files.notExists(of(name).resolve(StoreNames.DIRECTORY).resolve(RESTORED));
     }
 
     /** Deletes a closed tenant's vote journal. The tenant then votes only after its peers confirm that it may. */
     public void deleteVoteJournal(TenantRecord tenant) throws IOException {
         Path aside = of(tenant.name()).resolve("votes.forgotten"); // a partially deleted journal would look corrupt
-        Path votes = of(tenant.name()).resolve(STORE).resolve("votes");
+        Path votes = of(tenant.name()).resolve(StoreNames.DIRECTORY).resolve("votes");
         AtomicFiles.deleteTree(aside);
         if (Files.exists(votes)) {
             AtomicFiles.rename(votes, aside);
@@ -190,8 +185,8 @@ public record TenantFiles(Path home) {
         if (Files.exists(directory.resolve(LOST))) {
             return;
         }
-        Path store = directory.resolve(STORE);
-        if (Files.exists(directory.resolve(STORE_MARKER))
+        Path store = directory.resolve(StoreNames.DIRECTORY);
+        if (Files.exists(directory.resolve(StoreNames.MARKER))
                 && AtomicFiles.namesIn(store).isEmpty()) {
             throw missingVolume(store, directory);
         }
@@ -230,10 +225,11 @@ public record TenantFiles(Path home) {
         Path directory = of(tenant.name());
         overwriteRootKey(directory);
         requireNoLinkedDirectory(directory);
-        deleteInSubdirectories(directory.resolve(STORE)); // while the store marker can still reveal a missing volume
+        deleteInSubdirectories(
+                directory.resolve(StoreNames.DIRECTORY)); // while the store marker can still reveal a missing volume
         deleteAttachments(directory.resolve(ATTACHMENTS)); // while the vault can still reveal a missing volume
         betweenSteps.run();
-        AtomicFiles.deleteTree(directory.resolve(STORE_MARKER));
+        AtomicFiles.deleteTree(directory.resolve(StoreNames.MARKER));
         AtomicFiles.deleteTree(directory.resolve(VAULT));
         betweenSteps.run();
         deleteInSubdirectories(directory);

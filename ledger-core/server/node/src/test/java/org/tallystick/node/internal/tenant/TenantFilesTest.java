@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.model.Hash;
+import org.tallystick.node.internal.StoreNames;
 
 class TenantFilesTest {
     private static final TenantRecord DELFT =
@@ -103,7 +104,7 @@ class TenantFilesTest {
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
     void aLinkedStoreHoldsUpTheRemovalUntilItIsGoneButTheRootKeyIsOverwrittenImmediately() throws IOException {
-        Path store = Files.createDirectories(files.of("delft").resolve(TenantFiles.STORE));
+        Path store = Files.createDirectories(files.of("delft").resolve(StoreNames.DIRECTORY));
         Path link = Files.createSymbolicLink(store.resolve("db"), otherVolume);
         Path vault = Files.writeString(files.of("delft").resolve(TenantFiles.VAULT), "key");
 
