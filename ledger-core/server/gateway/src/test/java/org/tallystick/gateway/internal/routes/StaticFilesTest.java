@@ -84,7 +84,7 @@ class StaticFilesTest {
             ContractSchema schema = contract.codec().schema();
             Map<?, ?> json = (Map<?, ?>) JsonText.valueOf(JsonText.parse(schema.toJson()));
             Hash hash = Sha256.hash(Bytes.utf8(JsonText.compact(json.get("labels"))));
-            entries.add("['%s-%s', '%s'],".formatted(schema.contract().name(), schema.version(), hash.toHex()));
+            entries.add("['%s-%s','%s'],".formatted(schema.contract().name(), schema.version(), hash.toHex()));
         }
 
         assertThat(new String(get("/js/client/built-in.js", Map.of()).body().toArray(), UTF_8))
