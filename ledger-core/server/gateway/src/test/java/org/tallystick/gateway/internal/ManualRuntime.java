@@ -32,6 +32,15 @@ public final class ManualRuntime implements NodeRuntime {
         }
     }
 
+    /** Runs the first waiting task; returns false if there is none. */
+    public boolean runNextTask() {
+        if (tasks.isEmpty()) {
+            return false;
+        }
+        tasks.remove().work().run();
+        return true;
+    }
+
     /** Moves the clock, and runs the timers that are then due. */
     public void advance(Duration time) {
         nanos += time.toNanos();

@@ -80,14 +80,14 @@ final class Dispatcher {
         this.errorLog = ThrottledLogger.of(Dispatcher.class).in(SystemRuntime.logScopeOf(runtime));
         this.freshnessCheck = freshnessCheck;
         workers.put(RouteWorker.INLINE, new FairWorker("bodies", runtime, budgets)); // only for large bodies
-        workers.put(RouteWorker.BLOCKS, new FairWorker("blocks", runtime, budgets));
-        workers.put(RouteWorker.QUERIES, new FairWorker("queries", runtime, budgets));
-        workers.put(RouteWorker.LISTS, new FairWorker("lists", runtime, budgets));
-        workers.put(RouteWorker.DOWNLOADS, new FairWorker("downloads", runtime, budgets));
-        workers.put(RouteWorker.PACKAGING, new FairWorker("packaging", runtime, budgets));
+        workers.put(RouteWorker.BLOCKS, FairWorker.forReads("blocks", runtime, budgets));
+        workers.put(RouteWorker.QUERIES, FairWorker.forReads("queries", runtime, budgets));
+        workers.put(RouteWorker.LISTS, FairWorker.forReads("lists", runtime, budgets));
+        workers.put(RouteWorker.DOWNLOADS, FairWorker.forReads("downloads", runtime, budgets));
+        workers.put(RouteWorker.PACKAGING, FairWorker.forReads("packaging", runtime, budgets));
         workers.put(RouteWorker.ATTACHMENTS, new GroupWorkers("attachments", runtime, budgets));
         for (String prefix : routes.providerPrefixes()) {
-            workersByProvider.put(prefix, new FairWorker("routes" + prefix.replace('/', '-'), runtime, budgets));
+            workersByProvider.put(prefix, FairWorker.forReads("routes" + prefix.replace('/', '-'), runtime, budgets));
         }
     }
 
@@ -112,7 +112,7 @@ final class Dispatcher {
     }
 
     private void chargeAtEnd(RequestProgress progress) {
-        progress.reply().whenComplete((reply, failure) -> charges.chargeRequest(progress, Optional.ofNullable(reply)));
+        progress.reply().whenComplete((reply, failure) -> charges.chargeRequest(progress, reply, failure));
     }
 
     /** Turns the parts of a shared request into requests of the same reader. {@link #work} checks the budget for each. */
@@ -161,7 +161,7 @@ final class Dispatcher {
         boolean hasBudget = budgets.allows(admitted.request().payer());
         admitted.progress().setHadBudget(hasBudget);
         if (!hasBudget && !admitted.route().servesAll() && !mayBeUrgent(admitted)) {
-            throw budgets.exhausted();
+            throw budgets.exhausted(admitted.request().payer());
         }
     }
 

@@ -39,6 +39,7 @@ import org.tallystick.gateway.internal.routes.SubmitRoute;
 import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.gateway.spi.RouteProvider;
+import org.tallystick.internal.client.StoredHead;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.runtime.NodeRuntime;
 
@@ -71,7 +72,11 @@ final class GatewayServer implements HiddenLedgerFilter.HiddenLedger {
         this.files = resources.files();
         this.caches = resources.caches();
         this.runtime = ledger.operations().newRuntime(threadNameOf(ledger), WORKER_DRAIN_TIMEOUT);
-        this.budgets = new WorkBudgets(resources.limits().workMillis(), runtime::nanoTime, caches);
+        this.budgets = new WorkBudgets(
+                resources.limits().workMillis(),
+                runtime::nanoTime,
+                caches,
+                () -> StoredHead.of(ledger).height());
         this.authorizer = new ReaderAuthorizer(
                 ledger, settings.readers(), settings.publicScopes(), runtime, budgets, caches, resources.verifier());
         this.feed = new EventFeed(ledger, runtime, budgets, caches);

@@ -1,6 +1,7 @@
 package org.tallystick.gateway.internal.http;
 
-import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
 import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.response.GatewayReply;
 import org.tallystick.gateway.internal.response.GatewayResponse;
@@ -11,7 +12,10 @@ import org.tallystick.gateway.internal.shares.GatewayCapacity;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 
-/** Fixed rate-limit charges for requests, in addition to their worker time. Thread-safe. */
+/**
+ * Fixed rate-limit charges for requests. An anonymous client pays for every request, in addition to its worker time; a member
+ * pays only for those that it wastes. Thread-safe.
+ */
 final class RequestCharges {
     /** The base charge for every request, including rejected ones. */
     static final double REQUEST_MILLIS = 1;
@@ -24,6 +28,16 @@ final class RequestCharges {
 
     private static final double BYTES_PER_MILLI = 64_000;
 
+    /** The errors that answer a valid request, or that are the node's fault. */
+    private static final Set<HttpStatus> STATUSES_OF_VALID_REQUESTS = Set.of(
+            HttpStatus.PERMANENT_REDIRECT,
+            HttpStatus.NOT_FOUND,
+            HttpStatus.CONFLICT,
+            HttpStatus.GONE,
+            HttpStatus.UNPROCESSABLE_CONTENT,
+            HttpStatus.SERVICE_UNAVAILABLE,
+            HttpStatus.GATEWAY_TIMEOUT);
+
     private final WorkBudgets budgets;
 
     RequestCharges(WorkBudgets budgets) {
@@ -33,25 +47,38 @@ final class RequestCharges {
     /**
      * Charges for a request that has ended. A small transaction that has become final is free: the ledger limits its sender.
      *
-     * @param reply empty if the request has failed, or its client has disconnected
+     * @param reply null if the request has failed, or its client has disconnected
+     * @param failure null if it has a reply
      */
-    void chargeRequest(RequestProgress progress, Optional<GatewayReply> reply) {
-        boolean isChargedByPart = reply.isPresent() && reply.get() instanceof RequestParts;
+    void chargeRequest(RequestProgress progress, GatewayReply reply, Throwable failure) {
+        boolean isChargedByPart = reply instanceof RequestParts;
         if (isChargedByPart || (progress.madeFinal() && progress.bodySize() <= GatewayCapacity.FREE_BYTES)) {
             return;
         }
+        boolean isWastedTransaction = progress.transaction().isPresent() && !progress.madeFinal();
+        if (!progress.payer().isAnonymous() && !isWastedTransaction && !isInvalidOrAbandoned(failure)) {
+            return;
+        }
         long bytes = progress.bodySize();
-        if (reply.isPresent() && reply.get() instanceof GatewayResponse response) {
+        if (reply instanceof GatewayResponse response) {
             bytes += response.body().size();
         }
-        boolean isWasted = progress.transaction().isPresent() && !progress.madeFinal();
-        double baseMillis = isWasted ? WASTED_TRANSACTION_MILLIS : REQUEST_MILLIS;
+        double baseMillis = isWastedTransaction ? WASTED_TRANSACTION_MILLIS : REQUEST_MILLIS;
         double millis = baseMillis + bytes / BYTES_PER_MILLI;
         if (progress.hadBudget()) {
             budgets.charge(progress.payer(), millis);
         } else {
             budgets.chargeWithinBudget(progress.payer(), millis);
         }
+    }
+
+    private static boolean isInvalidOrAbandoned(Throwable failure) {
+        if (failure == null) {
+            return false;
+        }
+        return failure instanceof CancellationException
+                || !STATUSES_OF_VALID_REQUESTS.contains(
+                        HttpProblem.of(failure, loggedWithTheResponse -> {}).status());
     }
 
     /** Charges the penalty if a query ran out of resources or timed out. On a busy node an endless query times out first. */

@@ -65,7 +65,7 @@ public final class EventFeed {
     public EventFeed(Ledger ledger, NodeRuntime runtime, WorkBudgets budgets, CacheShares caches) {
         this.ledger = ledger;
         this.budgets = budgets;
-        this.worker = new FairWorker("feed", runtime, budgets);
+        this.worker = FairWorker.forReads("feed", runtime, budgets);
         this.cache = new MessageCache(ledger, caches);
     }
 
@@ -111,7 +111,7 @@ public final class EventFeed {
         boolean hasBudget = budgets.allows(payer);
         if (hasBudget) {
             next = appendBlocks(stream, next, head.height(), draft);
-            budgets.charge(payer, WRITE_MILLIS_PER_CHUNK + draft.text.length() / CHARS_WRITTEN_PER_MILLI);
+            budgets.chargeIfAnonymous(payer, WRITE_MILLIS_PER_CHUNK + draft.text.length() / CHARS_WRITTEN_PER_MILLI);
         }
         boolean isFull = draft.isFull() && next.height() <= head.height();
         draft.text.append("id: " + next + "\n\n"); // advances the client's position past filtered-out messages

@@ -168,7 +168,7 @@ public final class SubmitRoute {
         }
         return authorizer.isUrgent(signed, request).thenCompose(isUrgent -> {
             if (!isUrgent) {
-                throw budgets.exhausted();
+                throw budgets.exhausted(request.payer());
             }
             return relayUnlessRefused(signed, request, isEncoded);
         });

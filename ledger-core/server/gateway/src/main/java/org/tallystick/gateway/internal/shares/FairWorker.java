@@ -1,14 +1,21 @@
 package org.tallystick.gateway.internal.shares;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.Scheduler.Scheduled;
 
 /**
- * A single-threaded fair queue: serves payers round-robin and charges them for its time. Thread-safe.
+ * A single-threaded fair queue that serves payers round-robin. Thread-safe.
+ *
+ * <p>An anonymous client is charged for the time of its jobs. A member is not, and alone it gets the whole thread. While others
+ * wait, an account or organisation gets at most half of the time, so that long jobs gain nothing over short ones. A worker
+ * {@linkplain #forReads for reads} also yields to consensus. {@link WorkerPauses} enforces both.
  *
  * <p>It rejects nothing. A connection slot has at most one job here and cancels it on close, so the connection limit bounds the
  * queue.
@@ -25,6 +32,10 @@ public final class FairWorker implements JobQueue {
     /** How much unused time unpaid jobs can catch up on. On a busy machine, timer latency exceeds a short cooldown. */
     private static final Duration MAX_CREDIT = Duration.ofMillis(100);
 
+    private static final double SHARE_WHILE_OTHERS_WAIT = 0.5;
+    /** The minimum cost of a job beside consensus. It stands for the I/O of its request, which is not measured. */
+    private static final long MIN_JOB_NANOS = 100_000;
+
     private static final Duration NO_MAX_CHARGE = Duration.ofNanos(Long.MAX_VALUE);
     private static final double NANOS_PER_MILLI = 1e6;
 
@@ -32,14 +43,17 @@ public final class FairWorker implements JobQueue {
     private final NodeRuntime runtime;
     private final WorkBudgets budgets;
     private final Duration maxCharge;
+    private final boolean yieldsToConsensus;
 
     // Guarded by this.
     private final PayerTree<Job<?>> paid = new PayerTree<>();
     private final PayerTree<Job<?>> unpaid = new PayerTree<>();
+    private final WorkerPauses pauses = new WorkerPauses();
     private long cooldownEndsAtNanos;
     private boolean lastWasUnpaid;
     private boolean running;
-    private boolean timerSet;
+    private Optional<Scheduled> timer = Optional.empty();
+    private OptionalLong timerDueAtNanos = OptionalLong.empty();
 
     /** Not a record, since the queues compare jobs by identity. */
     private static final class Job<T> {
@@ -64,10 +78,12 @@ public final class FairWorker implements JobQueue {
      * @param maxCharge the maximum charge per job
      */
     public FairWorker(String name, NodeRuntime runtime, WorkBudgets budgets, Duration maxCharge) {
-        this(runtime.serial(name), runtime, budgets, maxCharge);
+        this(runtime.serial(name), runtime, budgets, maxCharge, /* yieldsToConsensus= */ false);
     }
 
-    private FairWorker(Executor thread, NodeRuntime runtime, WorkBudgets budgets, Duration maxCharge) {
+    private FairWorker(
+            Executor thread, NodeRuntime runtime, WorkBudgets budgets, Duration maxCharge, boolean yieldsToConsensus) {
+        this.yieldsToConsensus = yieldsToConsensus;
         this.thread = thread;
         this.runtime = runtime;
         this.budgets = budgets;
@@ -77,7 +93,12 @@ public final class FairWorker implements JobQueue {
 
     /** A worker that borrows one thread at a time, while it has work. */
     public static FairWorker borrowing(Executor threads, NodeRuntime runtime, WorkBudgets budgets) {
-        return new FairWorker(threads, runtime, budgets, NO_MAX_CHARGE);
+        return new FairWorker(threads, runtime, budgets, NO_MAX_CHARGE, /* yieldsToConsensus= */ false);
+    }
+
+    /** A worker with a dedicated thread, for jobs that are not part of a write and so can wait while consensus is busy. */
+    public static FairWorker forReads(String name, NodeRuntime runtime, WorkBudgets budgets) {
+        return new FairWorker(runtime.serial(name), runtime, budgets, NO_MAX_CHARGE, /* yieldsToConsensus= */ true);
     }
 
     @Override
@@ -127,29 +148,39 @@ public final class FairWorker implements JobQueue {
         }
     }
 
-    /** Returns the next job. If there is none, the worker stops until a new job or the end of the cooldown wakes it. */
+    /** Returns the next job. If none may run, the worker stops until a new job, or the end of a pause or cooldown, wakes it. */
     private synchronized Optional<Job<?>> nextJob() {
-        long restLeftNanos = cooldownEndsAtNanos - runtime.nanoTime();
-        boolean unpaidMayRun = !unpaid.isEmpty() && restLeftNanos <= 0;
-        boolean paidIsOwedATurn = lastWasUnpaid && !paid.isEmpty();
-        if (unpaidMayRun && !paidIsOwedATurn) {
-            lastWasUnpaid = true;
-            return Optional.of(unpaid.pollRoundRobin());
+        long now = runtime.nanoTime();
+        boolean unpaidMayRun = !unpaid.isEmpty() && cooldownEndsAtNanos - now <= 0;
+        boolean isTurnOfPaid = lastWasUnpaid || !unpaidMayRun;
+        Optional<Job<?>> job =
+                isTurnOfPaid ? paid.pollRoundRobin(next -> !pauses.isPaused(next.payer, now)) : Optional.empty();
+        lastWasUnpaid = job.isEmpty() && unpaidMayRun;
+        if (lastWasUnpaid) {
+            return unpaid.pollRoundRobin(any -> true);
         }
-        lastWasUnpaid = false;
-        if (!paid.isEmpty()) {
-            return Optional.of(paid.pollRoundRobin());
+        if (job.isEmpty()) {
+            running = false;
+            if (!unpaid.isEmpty()) {
+                wakeAfter(cooldownEndsAtNanos - now, now);
+            }
+            if (!paid.isEmpty()) {
+                pauses.nanosUntilNextEnd(now).ifPresent(delayNanos -> wakeAfter(delayNanos, now));
+            }
         }
-        if (!unpaid.isEmpty() && !timerSet) {
-            timerSet = true;
-            runtime.schedule(Duration.ofNanos(restLeftNanos), this::onTimer);
+        return job;
+    }
+
+    private synchronized void wakeAfter(long delayNanos, long nowNanos) {
+        if (timerDueAtNanos.isEmpty() || delayNanos < timerDueAtNanos.getAsLong() - nowNanos) {
+            timer.ifPresent(Scheduled::cancel);
+            timer = Optional.of(runtime.schedule(Duration.ofNanos(delayNanos), this::onTimer));
+            timerDueAtNanos = OptionalLong.of(nowNanos + delayNanos);
         }
-        running = false;
-        return Optional.empty();
     }
 
     private synchronized void onTimer() {
-        timerSet = false;
+        timerDueAtNanos = OptionalLong.empty();
         wake();
     }
 
@@ -159,18 +190,49 @@ public final class FairWorker implements JobQueue {
         long startedAtNanos = runtime.nanoTime();
         CompletableFuture<T> outcome = CompletableFuture.supplyAsync(job.work, Runnable::run); // catches errors too
         outcome.whenComplete((value, fault) -> {
-            long spentNanos = Math.min(runtime.nanoTime() - startedAtNanos, maxCharge.toNanos());
-            if (hasBudget) {
-                budgets.charge(job.payer, spentNanos / NANOS_PER_MILLI);
-            } else {
-                startCooldown(startedAtNanos, spentNanos);
-            }
-            if (fault == null) {
-                job.result.complete(value);
-            } else {
-                job.result.completeExceptionally(fault);
+            try {
+                account(job.payer, hasBudget, startedAtNanos);
+            } finally { // reading the height fails once the node has closed
+                if (fault == null) {
+                    job.result.complete(value);
+                } else {
+                    job.result.completeExceptionally(fault);
+                }
             }
         });
+    }
+
+    private void account(GatewayPayer payer, boolean hasBudget, long startedAtNanos) {
+        long now = runtime.nanoTime();
+        long spentNanos = Math.min(now - startedAtNanos, maxCharge.toNanos());
+        if (!hasBudget) {
+            startCooldown(startedAtNanos, spentNanos);
+        } else if (payer.isAnonymous()) {
+            budgets.charge(payer, spentNanos / NANOS_PER_MILLI);
+        } else {
+            double besideConsensus = yieldsToConsensus ? budgets.shareBesideConsensus(runtime.parallelism(), now) : 1;
+            holdToShare(payer, besideConsensus, spentNanos, now);
+        }
+    }
+
+    /** Records a member's job if it ran under contention. What no pause can make up for to waiting clients is charged. */
+    private synchronized void holdToShare(GatewayPayer payer, double besideConsensus, long spentNanos, long nowNanos) {
+        double ofGroup = besideConsensus;
+        if (!paid.isEmpty()) {
+            List<Long> waiting = paid.totalsOf(payer); // of its tier, its group and itself
+            if (paid.total() > waiting.get(1)) {
+                ofGroup = Math.min(ofGroup, SHARE_WHILE_OTHERS_WAIT);
+            }
+            if (waiting.get(1) > waiting.get(2)) {
+                pauses.record(payer.tier(), payer.client(), SHARE_WHILE_OTHERS_WAIT, spentNanos, nowNanos);
+            }
+            long excessNanos = spentNanos - WorkerPauses.WINDOW.toNanos();
+            if (excessNanos > 0 && paid.total() > waiting.get(2)) {
+                budgets.charge(payer, excessNanos / NANOS_PER_MILLI);
+            }
+        }
+        long costNanos = besideConsensus < 1 ? Math.max(spentNanos, MIN_JOB_NANOS) : spentNanos;
+        pauses.record(payer.tier(), payer.widestGroup(), ofGroup, costNanos, nowNanos);
     }
 
     /** Starts the cooldown after an unpaid job. Cooldowns do not accumulate: the credit is never negative. */

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 
 /**
@@ -48,6 +49,17 @@ public final class PayerTree<T> {
             children.remove(first.name);
             children.put(first.name, first);
             return first;
+        }
+
+        Optional<T> nextInTurn(Predicate<T> isEligible) {
+            if (!items.isEmpty()) {
+                return Optional.of(items.iterator().next()).filter(isEligible);
+            }
+            Optional<T> item = Optional.empty();
+            for (int left = children.size(); left > 0 && item.isEmpty(); left--) {
+                item = rotate().nextInTurn(isEligible);
+            }
+            return item;
         }
 
         /** The child with the largest total, with ties going to the oldest; null if there is none. */
@@ -187,14 +199,10 @@ public final class PayerTree<T> {
         return Optional.empty();
     }
 
-    /** Removes the next item by round robin on every level. The tree must not be empty. */
-    T pollRoundRobin() {
-        Branch<T> branch = root;
-        while (branch.items.isEmpty()) {
-            branch = branch.rotate();
-        }
-        T item = branch.items.iterator().next();
-        remove(item);
+    /** Removes the next item by round robin on every level, skipping the clients whose oldest item is not eligible. */
+    Optional<T> pollRoundRobin(Predicate<T> isEligible) {
+        Optional<T> item = root.nextInTurn(isEligible);
+        item.ifPresent(this::remove);
         return item;
     }
 }

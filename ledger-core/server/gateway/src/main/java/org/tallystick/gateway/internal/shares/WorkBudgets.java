@@ -13,10 +13,11 @@ import org.tallystick.gateway.internal.response.ProblemType;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 
 /**
- * Hierarchical rate limiter for the processing time of each client, group and tier. Work is charged after it has run.
+ * The absolute limit: a hierarchical rate limiter for all work of anonymous clients, and for the work that members waste. A
+ * member's useful work is not charged; a {@link FairWorker} shares it out under contention. Work is charged after it has run.
  * Thread-safe.
  *
- * <p>Each of them has a usage that decays exponentially with a time constant of 50 s. Usage is counted in <i>allowances</i>: a client that
+ * <p>Each client, group and tier has a usage that decays exponentially with a time constant of 50 s. Usage is counted in <i>allowances</i>: a client that
  * works steadily at the configured rate approaches a usage of 1.
  *
  * <p>A client may proceed while its own usage is below 1, and so is the weighted mean of its usage and that of its groups and
@@ -63,6 +64,7 @@ public final class WorkBudgets {
 
     private final int millisPerSecond;
     private final LongSupplier nanoTime;
+    private final ConsensusActivity consensus;
     /** LRU maps. A group is accessed whenever one of its clients is, so it is evicted after them. */
     private final Map<Tier, Map<String, Usage>> usages = new EnumMap<>(Tier.class);
 
@@ -74,13 +76,19 @@ public final class WorkBudgets {
         }
     }
 
-    /** Creates budgets with their own cache capacity for payer entries. */
+    /** Creates budgets that belong to no ledger, with their own cache capacity for payer entries. */
     public WorkBudgets(int millisPerSecond, LongSupplier nanoTime) {
-        this(millisPerSecond, nanoTime, CacheShares.ofDedicatedPort());
+        this(millisPerSecond, nanoTime, CacheShares.ofDedicatedPort(), () -> 0);
     }
 
-    /** @param millisPerSecond the rate at which one client may cause work */
-    public WorkBudgets(int millisPerSecond, LongSupplier nanoTime, CacheShares caches) {
+    /**
+     * Creates the budgets of a ledger's gateway.
+     *
+     * @param millisPerSecond the rate at which one client may cause work that is charged
+     * @param height the height of the ledger's last block; must not block
+     */
+    public WorkBudgets(int millisPerSecond, LongSupplier nanoTime, CacheShares caches, LongSupplier height) {
+        this.consensus = new ConsensusActivity(height, nanoTime.getAsLong());
         this.millisPerSecond = millisPerSecond;
         this.nanoTime = nanoTime;
         this.shares = caches.newSharesByTier(CacheShares.CacheKind.USAGES);
@@ -94,8 +102,19 @@ public final class WorkBudgets {
         return nanoTime.getAsLong() / 1_000_000;
     }
 
+    /**
+     * Returns the part of a worker that one group's reads may use at present. While consensus is busy, that is one client's
+     * rate for each processor.
+     */
+    double shareBesideConsensus(int processors, long nowNanos) {
+        return consensus.isBusy(nowNanos) ? Math.min(1, processors * (millisPerSecond / 1_000.0)) : 1;
+    }
+
     /** Whether a payer currently has budget for more work. */
     public synchronized boolean allows(GatewayPayer payer) {
+        if (usages.get(payer.tier()).isEmpty()) {
+            return true;
+        }
         long now = nanoTime.getAsLong();
         double clientUsage = usageOf(payer.tier(), payer.client(), now);
         double weightedExcess = clientUsage - 1;
@@ -105,7 +124,14 @@ public final class WorkBudgets {
         return clientUsage < 1 && weightedExcess < 0;
     }
 
-    /** Adds work to the usage of a payer, of its groups and of its tier. */
+    /** Charges for work that served its purpose, which is free for a member. */
+    public void chargeIfAnonymous(GatewayPayer payer, double millis) {
+        if (payer.isAnonymous()) {
+            charge(payer, millis);
+        }
+    }
+
+    /** Adds work to the usage of any payer, of its groups and of its tier. */
     public synchronized void charge(GatewayPayer payer, double millis) {
         long now = nanoTime.getAsLong();
         double allowances = millis / millisPerSecond / TIME_CONSTANT.toSeconds();
@@ -160,11 +186,14 @@ public final class WorkBudgets {
     }
 
     /** Returns the error for a rate-limited client. */
-    public HttpProblem exhausted() {
-        return new HttpProblem(
-                ProblemType.TOO_MANY_REQUESTS,
-                "rate limit exceeded: a client has " + millisPerSecond
-                        + " ms of work per second, less if its network or organisation is busy; a request costs at least 1");
+    public HttpProblem exhausted(GatewayPayer payer) {
+        String rule = payer.isAnonymous()
+                ? "an anonymous client has " + millisPerSecond + " ms of work per second, less if its network is busy, and a"
+                        + " request costs at least 1; sign in with an admitted account or a listed reader"
+                : "an account has " + millisPerSecond + " ms of work per second, less if its organisation is busy, for"
+                        + " invalid or abandoned requests, transactions that do not become final, overlong queries and"
+                        + " deposits; back off";
+        return new HttpProblem(ProblemType.TOO_MANY_REQUESTS, "rate limit exceeded: " + rule);
     }
 
     /** From the narrowest group to the tier, so that the widest is the most recently used. */

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.SignatureProvider;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.internal.ManualRuntime;
 import org.tallystick.gateway.internal.TestRequests;
 import org.tallystick.gateway.internal.access.AccessScope;
@@ -28,6 +29,7 @@ import org.tallystick.gateway.internal.routes.RouteWorker;
 import org.tallystick.gateway.internal.routes.StaticFiles;
 import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.GatewayCapacity;
+import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.model.Hash;
 
@@ -39,10 +41,13 @@ class DispatcherTest {
     private static final int MAX_URGENT_BYTES = 100;
     private static final long HEAD_HEIGHT = 7;
 
+    private static final GatewayPayer MEMBER = GatewayPayer.of(GatewayPayer.Tier.MEMBER, "delft", Town.id(Town.key(1)));
+
     private final ManualRuntime runtime = new ManualRuntime();
     private final WorkBudgets budgets = new WorkBudgets(WORK_MILLIS_PER_SECOND, runtime::nanoTime);
     private Consumer<AuthorizedRequest> handler = request -> {};
     private int handled;
+    private GatewayPayer payer = CLIENT;
 
     private final List<Route> routes = List.of(
             route(Route.get("/health"), RouteAccess.PUBLIC, RouteWorker.INLINE),
@@ -78,7 +83,7 @@ class DispatcherTest {
 
     /** Admits a request and begins its work, but runs no worker. */
     private RequestProgress begin(GatewayRequest head, int bodyBytes) {
-        RequestProgress progress = new RequestProgress(head.address());
+        RequestProgress progress = new RequestProgress(payer);
         progress.setBodySize(bodyBytes);
         dispatcher.admit(head, progress).thenAccept(dispatcher::work);
         return progress;
@@ -105,7 +110,7 @@ class DispatcherTest {
     /** How often a client can do something before its budget is gone; at most 2,000. */
     private int timesWithinBudget(Runnable request) {
         int times = 0;
-        while (times < 2_000 && budgets.allows(CLIENT)) {
+        while (times < 2_000 && budgets.allows(payer)) {
             request.run();
             times++;
         }
@@ -175,6 +180,51 @@ class DispatcherTest {
         };
 
         assertThat(timesWithinBudget(() -> submit(64_000))).isBetween(500, 501);
+    }
+
+    @Test
+    void aMemberPaysNothingForAnAnswerOrALargeFinalTransaction() {
+        payer = MEMBER;
+        assertThat(timesWithinBudget(() -> get("/query"))).isEqualTo(2_000);
+
+        for (HttpProblem answer : List.of(reverted("NoGrant"), HttpProblem.notFound("row"), HttpProblem.busy(""))) {
+            handler = request -> {
+                throw answer;
+            };
+            assertThat(timesWithinBudget(() -> get("/query"))).isEqualTo(2_000);
+        }
+
+        handler = request -> {
+            request.progress().setTransaction(Hash.ZERO);
+            request.progress().setMadeFinal(true);
+        };
+        assertThat(timesWithinBudget(() -> submit(64_000))).isEqualTo(2_000);
+    }
+
+    @Test
+    void aMemberPaysForTransactionsThatDoNotBecomeFinal() {
+        payer = MEMBER;
+        handler = request -> request.progress().setTransaction(Hash.ZERO);
+
+        assertThat(timesWithinBudget(() -> submit(100))).isEqualTo(200);
+    }
+
+    @Test
+    void aMemberPaysForMalformedRequests() {
+        payer = MEMBER;
+        handler = request -> {
+            throw HttpProblem.malformed("");
+        };
+
+        assertThat(timesWithinBudget(() -> get("/query"))).isBetween(1_000, 1_001);
+    }
+
+    @Test
+    void aMemberPaysForRequestsThatItAbandons() {
+        payer = MEMBER;
+
+        assertThat(timesWithinBudget(() -> begin(TestRequests.get("/query"), 0).end()))
+                .isBetween(1_000, 1_001);
     }
 
     @Test

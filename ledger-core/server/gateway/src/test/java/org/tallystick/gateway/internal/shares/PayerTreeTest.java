@@ -55,7 +55,8 @@ class PayerTreeTest {
         tree.put("delft 1b", member("delft", 1), 1);
         tree.put("delft 2", member("delft", 2), 1);
         tree.put("assen", member("assen", 3), 1);
-        assertThat(Stream.generate(tree::pollRoundRobin).limit(7))
+        assertThat(Stream.generate(() -> tree.pollRoundRobin(any -> true).orElseThrow())
+                        .limit(7))
                 .containsExactly("a1", "delft 1a", "a2", "assen", "a3", "delft 2", "delft 1b");
         assertThat(tree.isEmpty()).isTrue();
     }
