@@ -114,7 +114,7 @@ abstract class LedgerClientContract {
 
     @BeforeAll
     void openLedger(@TempDir Path directory) {
-        HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0).limits(RemoteFixture.GENEROUS);
+        HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0);
         InMemoryAttachments attachments = new InMemoryAttachments();
         node = Town.node(
                         directory,
@@ -540,7 +540,7 @@ abstract class LedgerClientContract {
 
     @Test
     void thePositionOfAQuietWatchOutlivesTheBlockOfItsLastEvent(@TempDir Path directory) throws InterruptedException {
-        HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0).limits(RemoteFixture.GENEROUS);
+        HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0);
         try (Ledger own = Town.node(directory, genesis -> genesis.contract(KeyValueContract.ID, 1))
                 .retention(Retention.ofBlocks(Retention.MIN_BLOCKS))
                 .service(gateway)

@@ -34,7 +34,7 @@ import org.tallystick.model.Receipt;
 @Tag("slow")
 @Timeout(180)
 abstract class RemoteFixture {
-    /** Gateways charge elapsed time, so a busy machine would reach the default rate limit. */
+    /** Gateways charge anonymous clients for elapsed time, so a busy machine would reach the default rate limit. */
     static final GatewayLimits GENEROUS = new GatewayLimits(1_000, 100_000, Duration.ofSeconds(30));
 
     @TempDir

@@ -8,8 +8,9 @@ import org.tallystick.support.Experimental;
  *
  * @param connections maximum open connections; a further one evicts the oldest connection of the payer with the most. Half may
  *     be streams
- * @param workMillis the rate limit per client, in milliseconds of work per second, with a burst of 50 seconds' worth; a request
- *     costs at least 1. An organisation's accounts share 1.5 times as much, and all unauthenticated clients twice as much
+ * @param workMillis milliseconds of work per second, with a burst of 50 seconds' worth, that an anonymous client may cause or a
+ *     member may waste; a request costs at least 1. All anonymous clients share twice as much. A member's other work has no
+ *     limit on an idle gateway. While consensus is busy, an organisation's reads get this much per CPU on each worker thread
  * @param timeout for receiving a request, and for its response; tripled for transaction finality, idle connections and clients
  *     that do not read. At least 100 ms
  */

@@ -393,6 +393,37 @@ class GatewaySharesTest extends GatewayFixture {
     }
 
     @Test
+    void aMemberIsNeverRateLimitedForReadsButAFreshKeyIs() throws Exception {
+        gateway.limits(new GatewayLimits(100, 1, NEVER)).publicScope(""); // a budget for fifty requests
+        open();
+        for (int read = 0; read < 200; read++) {
+            assertThat(outcome(get("/v1/blocks/0"))).isEqualTo("200");
+        }
+
+        String last = "200";
+        for (int key = 100; key < 200 && last.equals("200"); key++) {
+            signIn(Town.key(key));
+            last = outcome(get("/v1/blocks/0"));
+        }
+        assertThat(last).isEqualTo("429 TOO_MANY_REQUESTS");
+    }
+
+    @Test
+    void aMemberPaysForRepeatingATransactionThatAnotherRequestWaitsFor() throws Exception {
+        gateway.limits(new GatewayLimits(100, 1, NEVER)).publicScope("client");
+        open();
+        String parked = signed(Town.id(FAMILY), FAMILY, 0, 1, new Grants.Withdraw(1));
+        from(HOSTILE, submission(parked));
+        eventually(() -> ledger.operations().metrics().pending() == 1);
+
+        String last = "202";
+        for (int repeat = 0; repeat < 200 && last.equals("202"); repeat++) {
+            last = outcome(post("/v1/transactions", parked));
+        }
+        assertThat(last).isEqualTo("429 TOO_MANY_REQUESTS");
+    }
+
+    @Test
     void aForgedUrgentCallGainsNothing() throws Exception {
         gateway.limits(new GatewayLimits(100, 1, NEVER)).publicScope("client");
         open();

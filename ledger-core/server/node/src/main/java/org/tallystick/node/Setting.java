@@ -236,7 +236,7 @@ public record Setting(String key, String preset, String meaning, Set<Trait> trai
     public static final Setting GATEWAY_WORK_MILLIS = builtIn(
             "gateway.work-millis",
             "100",
-            "Rate limit per client, in milliseconds of gateway work per second",
+            "Milliseconds of work per second for an anonymous client, or that a member may waste",
             Trait.HOST_LEVEL);
     /** A list of IP addresses or CIDR ranges. */
     public static final Setting GATEWAY_PROXIES = builtIn(

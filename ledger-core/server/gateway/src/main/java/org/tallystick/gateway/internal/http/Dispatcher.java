@@ -54,6 +54,8 @@ final class Dispatcher {
     private final FreshnessCheck freshnessCheck;
     private final Map<RouteWorker, JobQueue> workers = new EnumMap<>(RouteWorker.class);
     private final Map<String, JobQueue> workersByProvider = new HashMap<>();
+    /** For the inline reads of a member that has exceeded its share. */
+    private final FairWorker deferredReads;
 
     /** A request that has passed admission, so its body can be read and its handler run. */
     record AdmittedRequest(RouteMatch match, AuthorizedRequest request) {
@@ -79,6 +81,7 @@ final class Dispatcher {
         this.charges = new RequestCharges(budgets);
         this.errorLog = ThrottledLogger.of(Dispatcher.class).in(SystemRuntime.logScopeOf(runtime));
         this.freshnessCheck = freshnessCheck;
+        this.deferredReads = FairWorker.forReads("deferred", runtime, budgets);
         workers.put(RouteWorker.INLINE, new FairWorker("bodies", runtime, budgets)); // only for large bodies
         workers.put(RouteWorker.BLOCKS, FairWorker.forReads("blocks", runtime, budgets));
         workers.put(RouteWorker.QUERIES, FairWorker.forReads("queries", runtime, budgets));
@@ -181,6 +184,9 @@ final class Dispatcher {
     }
 
     private JobQueue workerOf(Route route) {
+        if (isInlineRead(route)) {
+            return deferredReads;
+        }
         return route.worker() == RouteWorker.PROVIDER
                 ? workersByProvider.get(route.providerPrefix().orElseThrow())
                 : workers.get(route.worker());
@@ -190,7 +196,13 @@ final class Dispatcher {
     private boolean mayRunInline(AdmittedRequest admitted) {
         return admitted.route().worker() == RouteWorker.INLINE
                 && admitted.progress().bodySize() <= GatewayCapacity.FREE_BYTES
-                && (admitted.route().isPublic() || runtime.throttleDelayNanos() <= 0);
+                && (admitted.route().isPublic() || runtime.throttleDelayNanos() <= 0)
+                && (!isInlineRead(admitted.route())
+                        || deferredReads.tryBypass(admitted.request().payer()));
+    }
+
+    private static boolean isInlineRead(Route route) {
+        return route.worker() == RouteWorker.INLINE && route.method().equals("GET") && !route.isPublic();
     }
 
     private <T> CompletableFuture<T> runInline(Supplier<T> step) {

@@ -56,7 +56,8 @@ final class RequestCharges {
             return;
         }
         boolean isWastedTransaction = progress.transaction().isPresent() && !progress.madeFinal();
-        if (!progress.payer().isAnonymous() && !isWastedTransaction && !isInvalidOrAbandoned(failure)) {
+        boolean isWasted = isWastedTransaction || progress.isWasted() || isInvalidOrAbandoned(failure);
+        if (!isWasted && !progress.payer().isAnonymous()) {
             return;
         }
         long bytes = progress.bodySize();

@@ -27,6 +27,7 @@ public final class RequestProgress {
     private volatile boolean hadBudget;
     private volatile Optional<Hash> transaction = Optional.empty();
     private volatile boolean madeFinal;
+    private volatile boolean wasted;
 
     /** @param address the payer until the client has authenticated as an account that is its own payer */
     public RequestProgress(GatewayPayer address) {
@@ -116,5 +117,14 @@ public final class RequestProgress {
 
     public void setMadeFinal(boolean madeFinal) {
         this.madeFinal = madeFinal;
+    }
+
+    /** Whether the handler found the request useless, although its response is no error. */
+    public boolean isWasted() {
+        return wasted;
+    }
+
+    public void markWasted() {
+        wasted = true;
     }
 }

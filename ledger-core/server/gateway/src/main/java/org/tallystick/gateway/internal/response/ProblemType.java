@@ -248,11 +248,11 @@ public enum ProblemType {
      */
     NO_READ_BARRIER(HttpStatus.UNPROCESSABLE_CONTENT),
     /**
-     * The client has exceeded its rate limit.
+     * An anonymous client has exceeded its rate limit, or a member has wasted too much work.
      *
      * <p>Retry: yes.
      *
-     * <p>Remedy: Back off, or raise {@code gateway.work-millis}.
+     * <p>Remedy: Back off, sign in as a member, or raise {@code gateway.work-millis}.
      */
     TOO_MANY_REQUESTS(HttpStatus.TOO_MANY_REQUESTS),
     /**

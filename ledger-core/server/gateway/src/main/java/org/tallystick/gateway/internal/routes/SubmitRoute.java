@@ -179,12 +179,14 @@ public final class SubmitRoute {
         return authorizer
                 .refusalAsync(signed, request)
                 .thenCompose(refusal -> refusal.isPresent()
-                        ? refuse(signed, refusal.get(), isEncoded)
+                        ? refuse(signed, refusal.get(), request, isEncoded)
                         : relay(signed, request, isEncoded));
     }
 
     /** The transaction may have run already: through another gateway, or before its sender's keys changed. */
-    private CompletableFuture<GatewayResponse> refuse(EncodedTransaction signed, Rejection refusal, boolean isEncoded) {
+    private CompletableFuture<GatewayResponse> refuse(
+            EncodedTransaction signed, Rejection refusal, AuthorizedRequest request, boolean isEncoded) {
+        request.progress().markWasted();
         if (!isEncoded) {
             throw HttpProblem.undecided(refusal, refusal.message());
         }
@@ -242,6 +244,7 @@ public final class SubmitRoute {
                 signed.size(),
                 StoredHead.of(ledger).height());
         if (waitersByLeaf.putIfAbsent(leaf, waiter) != null) {
+            progress.markWasted();
             return CompletableFuture.completedFuture(indeterminate(id, "it is pending"));
         }
         firstWaitersById.putIfAbsent(id, waiter);

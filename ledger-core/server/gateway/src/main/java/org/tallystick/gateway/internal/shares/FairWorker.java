@@ -111,6 +111,21 @@ public final class FairWorker implements JobQueue {
         return job.result;
     }
 
+    /**
+     * Whether a payer's trivial job may run on the calling thread instead. If so, it counts towards the payer's share of this
+     * worker; otherwise the caller must submit it.
+     */
+    public synchronized boolean tryBypass(GatewayPayer payer) {
+        long now = runtime.nanoTime();
+        if (pauses.isPaused(payer, now)) {
+            return false;
+        }
+        if (!payer.isAnonymous()) {
+            holdToShare(payer, shareBesideConsensus(now), 0, now);
+        }
+        return true;
+    }
+
     /** Whether no job is running or queued. */
     public synchronized boolean isIdle() {
         return !running && paid.isEmpty() && unpaid.isEmpty();
@@ -210,9 +225,12 @@ public final class FairWorker implements JobQueue {
         } else if (payer.isAnonymous()) {
             budgets.charge(payer, spentNanos / NANOS_PER_MILLI);
         } else {
-            double besideConsensus = yieldsToConsensus ? budgets.shareBesideConsensus(runtime.parallelism(), now) : 1;
-            holdToShare(payer, besideConsensus, spentNanos, now);
+            holdToShare(payer, shareBesideConsensus(now), spentNanos, now);
         }
+    }
+
+    private double shareBesideConsensus(long nowNanos) {
+        return yieldsToConsensus ? budgets.shareBesideConsensus(runtime.parallelism(), nowNanos) : 1;
     }
 
     /** Records a member's job if it ran under contention. What no pause can make up for to waiting clients is charged. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.tallystick.gateway.internal.TestRequests.CLIENT;
 import static org.tallystick.gateway.internal.TestRequests.outcome;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +45,9 @@ class DispatcherTest {
     private static final GatewayPayer MEMBER = GatewayPayer.of(GatewayPayer.Tier.MEMBER, "delft", Town.id(Town.key(1)));
 
     private final ManualRuntime runtime = new ManualRuntime();
-    private final WorkBudgets budgets = new WorkBudgets(WORK_MILLIS_PER_SECOND, runtime::nanoTime);
+    private long height;
+    private final WorkBudgets budgets =
+            new WorkBudgets(WORK_MILLIS_PER_SECOND, runtime::nanoTime, CacheShares.ofDedicatedPort(), () -> height);
     private Consumer<AuthorizedRequest> handler = request -> {};
     private int handled;
     private GatewayPayer payer = CLIENT;
@@ -52,6 +55,7 @@ class DispatcherTest {
     private final List<Route> routes = List.of(
             route(Route.get("/health"), RouteAccess.PUBLIC, RouteWorker.INLINE),
             route(Route.get("/query"), RouteAccess.CLIENT, RouteWorker.QUERIES),
+            route(Route.get("/lane"), RouteAccess.CLIENT, RouteWorker.INLINE),
             route(Route.get("/closed"), RouteAccess.ALL, RouteWorker.INLINE),
             route(Route.get("/app"), RouteAccess.SIGNED_IN_CLIENT, RouteWorker.INLINE),
             route(Route.post("/submit").mayBeUrgentUpTo(MAX_URGENT_BYTES), RouteAccess.CLIENT, RouteWorker.INLINE));
@@ -85,7 +89,11 @@ class DispatcherTest {
     private RequestProgress begin(GatewayRequest head, int bodyBytes) {
         RequestProgress progress = new RequestProgress(payer);
         progress.setBodySize(bodyBytes);
-        dispatcher.admit(head, progress).thenAccept(dispatcher::work);
+        AuthorizedRequest asPayer = new AuthorizedRequest(head, Optional.empty(), payer, progress);
+        dispatcher
+                .admit(head, progress)
+                .thenAccept(admitted -> dispatcher.work(
+                        payer.isAnonymous() ? admitted : new Dispatcher.AdmittedRequest(admitted.match(), asPayer)));
         return progress;
     }
 
@@ -225,6 +233,27 @@ class DispatcherTest {
 
         assertThat(timesWithinBudget(() -> begin(TestRequests.get("/query"), 0).end()))
                 .isBetween(1_000, 1_001);
+    }
+
+    @Test
+    void aMembersInlineReadsLeaveTheirThreadOnlyBeyondItsShareBesideConsensus() {
+        payer = MEMBER;
+        assertThat(timesWithinBudget(() -> begin(TestRequests.get("/lane"), 0))).isEqualTo(2_000);
+        assertThat(handled).isEqualTo(2_000);
+
+        height++;
+        RequestProgress last = begin(TestRequests.get("/lane"), 0);
+        for (int read = 0; read < 2_000 && last.reply().isDone(); read++) {
+            last = begin(TestRequests.get("/lane"), 0);
+        }
+        runtime.runTasks();
+        assertThat(last.reply()).isNotDone();
+        assertThat(begin(TestRequests.head("POST", "/submit", Map.of()), 1).reply())
+                .isDone();
+
+        runtime.advance(Duration.ofSeconds(1));
+        runtime.runTasks();
+        assertThat(outcome(last.reply())).isEqualTo("ok");
     }
 
     @Test

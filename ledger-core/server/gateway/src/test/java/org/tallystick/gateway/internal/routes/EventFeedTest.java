@@ -19,11 +19,14 @@ import org.tallystick.api.Ledger;
 import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.internal.ManualRuntime;
 import org.tallystick.gateway.internal.TestRequests;
+import org.tallystick.gateway.internal.request.AuthorizedRequest;
+import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.response.ChainPosition;
 import org.tallystick.gateway.internal.response.EventStream;
 import org.tallystick.gateway.internal.response.EventStream.StreamKind;
 import org.tallystick.gateway.internal.routes.EventFeed.StreamChunk;
 import org.tallystick.gateway.internal.shares.CacheShares;
+import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.model.Hash;
 
@@ -154,6 +157,22 @@ class EventFeedTest {
         assertThat(feed.hasNewData(start, TestRequests.CLIENT)).isFalse();
         assertThat(ask(all(StreamKind.BLOCKS, start)).join())
                 .isEqualTo(new StreamChunk("id: 1\n\n", start, true, false));
+    }
+
+    @Test
+    void aMemberStreamsWithoutAPauseFarBeyondItsBudget() {
+        WorkBudgets tiny = new WorkBudgets(1, runtime::nanoTime); // for fewer than 1,000 chunks
+        EventFeed ofTiny = new EventFeed(ledger, runtime, tiny, CacheShares.ofDedicatedPort());
+        GatewayPayer member = GatewayPayer.of(GatewayPayer.Tier.MEMBER, "delft", Town.id(Town.FAMILY));
+        AuthorizedRequest request =
+                new AuthorizedRequest(TestRequests.get("/"), Optional.empty(), member, new RequestProgress(member));
+        EventStream stream = all(StreamKind.BLOCKS, ChainPosition.startOf(1));
+
+        for (int chunk = 0; chunk < 1_100; chunk++) {
+            CompletableFuture<StreamChunk> next = ofTiny.nextChunk(stream, stream.from(), request);
+            runtime.runTasks();
+            assertThat(next).isCompletedWithValueMatching(built -> !built.isThrottled());
+        }
     }
 
     @Test
