@@ -84,6 +84,18 @@ public interface LedgerState extends ContractCodecs, QueryClient {
     }
 
     /**
+     * Runs queries of one contract {@linkplain #asReader as a reader}, on the same state. It runs at least one, and stops early if
+     * they take long or read much.
+     *
+     * @param proof asks for one proof of all that they read, with this epoch and these links; its subject is ignored
+     */
+    @Experimental
+    default CompletableFuture<QueryBatch> queryBatch(
+            AccountId reader, ContractId contract, List<Bytes> queries, Optional<ProofRequest> proof) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("only a node runs a batch of queries"));
+    }
+
+    /**
      * Returns a client for the state after an earlier block, which this node's {@link Retention} must cover. Its results cannot
      * be proven: proofs cover only the current state.
      *

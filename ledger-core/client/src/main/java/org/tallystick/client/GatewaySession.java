@@ -37,6 +37,7 @@ final class GatewaySession implements AutoCloseable {
     private final NodeRuntime runtime;
     private final Executor callbacks;
     private final Executor listeners;
+    private final Executor requests;
     private final CallbackDispatcher dispatcher;
     private final HttpTransport transport;
     private final GatewayPool pool;
@@ -65,7 +66,7 @@ final class GatewaySession implements AutoCloseable {
         this.callbacks = Completion.forLedgerSteps(application);
         this.listeners = runtime.callbacks("subscriptions"); // so that blocked listeners never delay responses
         this.dispatcher = new CallbackDispatcher(application);
-        Executor requests = runtime.callbacks("requests"); // a signer may block
+        this.requests = runtime.callbacks("requests"); // a signer may block
         this.transport = new HttpTransport(
                 runtime, requests, settings.tls(), settings.attemptTimeout().dividedBy(2));
         this.pool = new GatewayPool(settings, runtime, requests, callbacks, transport);
@@ -173,6 +174,11 @@ final class GatewaySession implements AutoCloseable {
     /** Runs the client's own steps behind the application's queued callbacks, unless those block. */
     Executor callbacks() {
         return callbacks;
+    }
+
+    /** Sends requests and handles their responses. */
+    Executor requests() {
+        return requests;
     }
 
     Executor listeners() {

@@ -47,6 +47,7 @@ final class RemoteQueries {
     private final RemoteProofs proofs;
     private final DiscoveredCodecs codecs;
     private final OwnContracts contracts;
+    private final QueryBatcher batcher;
     private VerifiedState genesisState; // guarded by this
 
     /**
@@ -62,12 +63,14 @@ final class RemoteQueries {
         this.proofs = proofs;
         this.codecs = codecs;
         this.contracts = contracts;
+        this.batcher = new QueryBatcher(session, proofs, contracts);
     }
 
     /** Checks and encodes a query on this thread, and returns what starts it. */
     Supplier<CompletableFuture<QueryResult>> prepare(Query<?> query) {
         Read read = new Read(query);
-        return session.settings().verifiesReads() ? read::verified : read::unverified;
+        return () -> batcher.run(
+                read.codec.id(), query, read.encoded, session.settings().verifiesReads() ? read::verified : read::unverified);
     }
 
     /** The genesis has no certificate, but the chain id commits to it, and so to the state before the first block. */
@@ -85,7 +88,7 @@ final class RemoteQueries {
     }
 
     /** A gateway also reports a query that is too slow as out of resources, and another may be faster. */
-    private static boolean isConclusive(QueryResult result) {
+    static boolean isConclusive(QueryResult result) {
         return !(result instanceof QueryResult.Reverted reverted
                 && reverted.code().equals("out-of-resources"));
     }

@@ -8,7 +8,7 @@ import org.tallystick.api.LedgerBusyException;
 
 /** Bounds the requests in flight, and so the connections. Further requests wait in a bounded FIFO queue. Thread-safe. */
 final class RequestLimiter {
-    private static final int MAX_WAITING = 20_000;
+    static final int MAX_WAITING = 20_000;
 
     private final Executor executor;
     private final Deque<Runnable> waiting = new ArrayDeque<>(); // guarded by this
@@ -39,7 +39,11 @@ final class RequestLimiter {
                 return;
             }
         }
-        result.completeExceptionally(new LedgerBusyException(MAX_WAITING + " requests of this client are queued"));
+        result.completeExceptionally(full());
+    }
+
+    static LedgerBusyException full() {
+        return new LedgerBusyException(MAX_WAITING + " requests of this client are queued");
     }
 
     private synchronized void next() {

@@ -20,8 +20,7 @@ import org.tallystick.internal.client.remote.SharedRequestCodec.PartResponse;
 import org.tallystick.model.Bytes;
 
 /**
- * Puts the submissions that are ready at the same time into shared requests, in their order. It uses no timer: it sends once
- * the callbacks that are already queued have run, since those of one block often submit the next calls. Thread-safe; the
+ * Puts the submissions that are ready at the same time into shared requests, in their order. Thread-safe; the
  * {@link RequestLimiter} bounds its queue.
  */
 final class SubmissionBatcher {
@@ -29,9 +28,8 @@ final class SubmissionBatcher {
 
     private final HttpTransport transport;
     private final Executor executor;
-    private final Executor callbacks;
     private final Duration timeout;
-    private List<Part> waiting = new ArrayList<>(); // guarded by this
+    private final ReadyParts<Part> ready;
 
     /** @param query that of the transaction's own request, with its question mark; or empty */
     private record Part(
@@ -44,6 +42,10 @@ final class SubmissionBatcher {
             reply.complete(Optional.of(response));
         }
 
+        boolean hasSameTarget(Part other) {
+            return gateway.equals(other.gateway) && query.equals(other.query);
+        }
+
         void sendAlone() {
             reply.complete(Optional.empty());
         }
@@ -52,7 +54,7 @@ final class SubmissionBatcher {
     SubmissionBatcher(HttpTransport transport, Executor executor, Executor callbacks, Duration timeout) {
         this.transport = transport;
         this.executor = executor;
-        this.callbacks = callbacks;
+        this.ready = new ReadyParts<>(executor, callbacks, this::sendAll);
         this.timeout = timeout;
     }
 
@@ -65,48 +67,18 @@ final class SubmissionBatcher {
     void offer(GatewayEndpoint gateway, GatewayCall<?> call, long minHeight, CompletableFuture<Optional<Reply>> reply) {
         String query =
                 call.path().contains("?") ? call.path().substring(call.path().indexOf('?')) : "";
-        boolean isFirst;
-        synchronized (this) {
-            isFirst = waiting.isEmpty();
-            waiting.add(new Part(gateway, query, call.content().orElseThrow().bytes(), minHeight, reply));
-        }
-        if (isFirst) {
-            callbacks.execute(() -> executor.execute(this::sendWaiting));
-        }
+        ready.add(new Part(gateway, query, call.content().orElseThrow().bytes(), minHeight, reply));
     }
 
-    private void sendWaiting() {
-        List<Part> parts;
-        synchronized (this) {
-            parts = waiting;
-            waiting = new ArrayList<>();
-        }
-        for (int from = 0; from < parts.size(); ) {
-            int count = countSharing(parts.subList(from, parts.size()));
-            if (count == 1) {
-                parts.get(from).sendAlone();
+    private void sendAll(List<Part> parts) {
+        for (List<Part> sharing : ReadyParts.split(
+                parts, SharedRequestCodec.MAX_PARTS, part -> part.transaction().size(), Part::hasSameTarget)) {
+            if (sharing.size() == 1) {
+                sharing.get(0).sendAlone();
             } else {
-                send(parts.subList(from, from + count));
+                send(sharing);
             }
-            from += count;
         }
-    }
-
-    /** Returns how many parts from the start of a list fit into one request; at least one. */
-    private static int countSharing(List<Part> parts) {
-        int count = 0;
-        long bytes = 0;
-        for (Part part : parts) {
-            bytes += part.transaction().size();
-            if (count == SharedRequestCodec.MAX_PARTS
-                    || bytes > SharedRequestCodec.MAX_CONTENT_BYTES
-                    || !part.gateway().equals(parts.get(0).gateway())
-                    || !part.query().equals(parts.get(0).query())) {
-                break;
-            }
-            count++;
-        }
-        return Math.max(1, count);
     }
 
     private void send(List<Part> parts) {

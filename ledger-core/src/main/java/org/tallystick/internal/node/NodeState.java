@@ -16,6 +16,7 @@ import org.tallystick.api.KeyHistory;
 import org.tallystick.api.LedgerState;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProvenQuery;
+import org.tallystick.api.QueryBatch;
 import org.tallystick.api.QueryClient;
 import org.tallystick.api.QueryResult;
 import org.tallystick.api.StateResult;
@@ -113,6 +114,13 @@ final class NodeState implements LedgerState {
         }
         List<ProofRequest.Subject.ValueOf> keys = List.copyOf(furtherKeys);
         return requests.readLatest(node -> node.queries().proveQuery(reader, request, keys));
+    }
+
+    @Override
+    public CompletableFuture<QueryBatch> queryBatch(
+            AccountId reader, ContractId contract, List<Bytes> queries, Optional<ProofRequest> proof) {
+        List<Bytes> copy = List.copyOf(queries);
+        return requests.readLatest(node -> node.queries().queryBatch(reader, contract, copy, proof));
     }
 
     @Override

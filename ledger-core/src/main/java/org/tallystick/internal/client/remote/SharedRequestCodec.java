@@ -34,20 +34,24 @@ public final class SharedRequestCodec {
     public record PartResponse(int index, int status, Bytes body) {}
 
     public static Bytes encodeRequest(List<Bytes> parts) {
-        return WireCodec.encode(out -> {
-            out.u8(parts.size());
-            parts.forEach(out::bytes16);
-        });
+        return WireCodec.encode(out -> writeParts(parts, out));
+    }
+
+    static void writeParts(List<Bytes> parts, CanonicalWriter out) {
+        out.u8(parts.size());
+        parts.forEach(out::bytes16);
     }
 
     public static List<Bytes> decodeRequest(Bytes body) throws MalformedException {
-        List<Bytes> parts = CanonicalReader.whole(body, "shared request", in -> {
-            int count = in.u8("number of parts");
-            if (count < 1 || count > MAX_PARTS) {
-                throw new MalformedException("a shared request must have 1 to " + MAX_PARTS + " parts, not " + count);
-            }
-            return in.list(count, part -> part.bytes16("part", MAX_CONTENT_BYTES));
-        });
+        return CanonicalReader.whole(body, "shared request", SharedRequestCodec::readParts);
+    }
+
+    static List<Bytes> readParts(CanonicalReader in) throws MalformedException {
+        int count = in.u8("number of parts");
+        if (count < 1 || count > MAX_PARTS) {
+            throw new MalformedException("a shared request must have 1 to " + MAX_PARTS + " parts, not " + count);
+        }
+        List<Bytes> parts = in.list(count, part -> part.bytes16("part", MAX_CONTENT_BYTES));
         if (parts.stream().mapToInt(Bytes::size).sum() > MAX_CONTENT_BYTES) {
             throw new MalformedException("the parts must have at most " + MAX_CONTENT_BYTES + " bytes in total");
         }

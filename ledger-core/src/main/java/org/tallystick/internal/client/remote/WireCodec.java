@@ -574,12 +574,12 @@ public final class WireCodec {
         return new AsOfAnswer(Optional.empty(), Optional.of(failure));
     }
 
-    private static <T> void writeOptional(Optional<T> value, Consumer<T> writer, CanonicalWriter out) {
+    static <T> void writeOptional(Optional<T> value, Consumer<T> writer, CanonicalWriter out) {
         out.u8(value.isPresent() ? 1 : 0);
         value.ifPresent(writer);
     }
 
-    private static <T> Optional<T> readOptional(CanonicalReader in, CanonicalReader.Part<T> part)
+    static <T> Optional<T> readOptional(CanonicalReader in, CanonicalReader.Part<T> part)
             throws MalformedException {
         return in.u8("presence") == 0 ? Optional.empty() : Optional.of(in.part("optional value", part));
     }

@@ -76,6 +76,12 @@ public final class ProofGenerator {
         return new ProofGenerator(view, contracts).queryProof(request, Optional.of(reader), furtherKeys);
     }
 
+    /** Proves values of the latest state. The request supplies the epoch and the links. */
+    static ProofResult proveValues(ChainView view, ProofRequest request, Collection<HashedKey> keys) {
+        ProofGenerator generator = new ProofGenerator(view, ContractSet.NONE);
+        return generator.tooEarly(request).orElseGet(() -> generator.values(request, keys));
+    }
+
     /** Returns the encoded history tree of all blocks below the view's head; empty if records are missing. */
     public static Optional<Bytes> historyBelow(ChainView view) {
         return new HistoryTree(view.snapshot()).frontier(view.head().height());
@@ -216,7 +222,7 @@ public final class ProofGenerator {
     }
 
     private ProofResult values(ProofRequest request, Collection<HashedKey> keys) {
-        if (!fits(request, keys)) {
+        if (!fits(request, keys.size())) {
             return new ProofResult.Unknown("the query result depends on " + keys.size()
                     + " values, and a proof has at most " + Proof.MAX_CLAIMS + "; narrow the query");
         }
@@ -246,8 +252,8 @@ public final class ProofGenerator {
         return HashedKey.of(new StateKey(value.space(), value.key()));
     }
 
-    private static boolean fits(ProofRequest request, Collection<HashedKey> keys) {
-        return keys.size() + request.links().size() <= Proof.MAX_CLAIMS;
+    static boolean fits(ProofRequest request, int values) {
+        return values + request.links().size() <= Proof.MAX_CLAIMS;
     }
 
     /** Proves the read set of a query, even if the query reverts. */
@@ -270,8 +276,8 @@ public final class ProofGenerator {
             result = runner.run(
                     contract.id(), candidates.next(), recording, view.head().ref());
             further.forEach(value -> keys.add(keyOf(value)));
-        } while (!fits(request, keys) && candidates.hasNext());
-        if (fits(request, keys) && result instanceof QueryResult.Reverted stopped && QueryRunner.isAborted(stopped)) {
+        } while (!fits(request, keys.size()) && candidates.hasNext());
+        if (fits(request, keys.size()) && result instanceof QueryResult.Reverted stopped && QueryRunner.isAborted(stopped)) {
             // The verifier would run the same query without the limits.
             return new ProvenQuery(new ProofResult.Unknown(stopped.message()), result);
         }

@@ -9,6 +9,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.tallystick.api.AsOf;
 import org.tallystick.api.BlockRef;
@@ -18,6 +19,7 @@ import org.tallystick.api.Preview;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.api.ProvenQuery;
+import org.tallystick.api.QueryBatch;
 import org.tallystick.api.QueryResult;
 import org.tallystick.api.StateResult;
 import org.tallystick.api.TransactionStatus;
@@ -40,6 +42,7 @@ import org.tallystick.internal.node.chain.ChainView;
 import org.tallystick.internal.node.chain.FinalChain;
 import org.tallystick.internal.node.chain.KeyHistoryReader;
 import org.tallystick.internal.node.chain.ProofGenerator;
+import org.tallystick.internal.node.chain.QueryBatchRunner;
 import org.tallystick.internal.node.chain.QueryRunner;
 import org.tallystick.internal.node.fees.FeeQuoter;
 import org.tallystick.internal.node.mempool.Mempool;
@@ -67,6 +70,7 @@ public final class QueryService {
     private final Mempool mempool;
     private final PendingSubmissions submissions;
     private final Runnable onCorruption;
+    private final LongSupplier nanoTime;
 
     /** An executor for reads, and the number of reads queued on it. */
     private record ReadQueue(Executor threads, AtomicInteger waiting) {}
@@ -86,6 +90,7 @@ public final class QueryService {
         this.mempool = mempool;
         this.submissions = submissions;
         this.onCorruption = onCorruption;
+        this.nanoTime = runtime::nanoTime;
     }
 
     public <T> CompletableFuture<T> read(Supplier<T> read) {
@@ -305,6 +310,17 @@ public final class QueryService {
         return read(contractQueries, () -> {
             try (ChainView view = chain.view()) {
                 return ProofGenerator.proveQuery(view, contracts.reading(view.head()), reader, request, furtherKeys);
+            }
+        });
+    }
+
+    /** See {@link org.tallystick.api.LedgerState#queryBatch}. */
+    public CompletableFuture<QueryBatch> queryBatch(
+            AccountId reader, ContractId contract, List<Bytes> queries, Optional<ProofRequest> proof) {
+        return read(contractQueries, () -> {
+            try (ChainView view = chain.view()) {
+                return new QueryBatchRunner(view, contracts.reading(view.head()), reader, proof)
+                        .run(contract, queries, nanoTime);
             }
         });
     }

@@ -1,5 +1,6 @@
 package org.tallystick.gateway.internal.routes;
 
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofRequest.Subject;
 import org.tallystick.api.ProofResult;
 import org.tallystick.api.ProvenQuery;
+import org.tallystick.api.QueryBatch;
 import org.tallystick.api.QueryResult;
 import org.tallystick.api.TransactionStatus;
 import org.tallystick.codec.CanonicalReader;
@@ -34,6 +36,7 @@ import org.tallystick.gateway.internal.response.MediaTypes;
 import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.internal.client.StoredHead;
+import org.tallystick.internal.client.remote.QueryBatchCodec;
 import org.tallystick.internal.client.remote.WireCodec;
 import org.tallystick.internal.common.codec.EncodedTransaction;
 import org.tallystick.internal.common.contract.ReleaseRules;
@@ -45,6 +48,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.proof.Claim;
+import org.tallystick.proof.Proof;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.decoder.SchemaDecoder;
 import org.tallystick.support.internal.Throwables;
@@ -93,6 +97,10 @@ public final class EncodedRoutes {
                         .access(RouteAccess.CONTRACT)
                         .on(RouteWorker.QUERIES)
                         .respondBytes(this::query),
+                post("query-batches/{contract}/{name}", "queryEncodedBatch", "runs several queries, with one proof")
+                        .access(RouteAccess.CONTRACT)
+                        .on(RouteWorker.QUERIES)
+                        .respondBytes(this::queryBatch),
                 post("history/{contract}/{name}", "getEncodedHistory", "the changes of one key of a table")
                         .access(RouteAccess.HISTORY)
                         .respondBytes(this::history),
@@ -202,7 +210,6 @@ public final class EncodedRoutes {
         }
     }
 
-    /** The path has selected the scope, so the body must be the query that the path names. */
     private QueryResult runQuery(AuthorizedRequest request) throws InterruptedException, ExecutionException {
         ContractId contract = new ContractId(request.parameters().get("contract"));
         Bytes query = request.takeBytes();
@@ -211,18 +218,62 @@ public final class EncodedRoutes {
             return new QueryResult.Reverted("unknown-contract", ReleaseRules.describeMissing(contract.name()));
         }
         try {
-            if (!decoder.query(query).type().name().equals(request.parameters().get("name"))) {
-                throw HttpProblem.malformed("the body is not the query that the path names");
-            }
+            requireNamedQuery(request, decoder, query);
         } catch (MalformedException e) {
             return new QueryResult.Reverted("malformed-query", e.getMessage());
         }
         try {
             return deadline.await(
-                    "query " + AccessScope.ofContract(request.parameters()).path(),
+                    kindOf(request),
                     () -> ledger.state().asReader(request.readerForContracts()).query(contract, query));
         } catch (HttpProblem problem) {
             return asRevert(problem);
+        }
+    }
+
+    /** The path has selected the scope, so the body must be the query that the path names. */
+    private static void requireNamedQuery(AuthorizedRequest request, SchemaDecoder decoder, Bytes query)
+            throws MalformedException {
+        if (!decoder.query(query).type().name().equals(request.parameters().get("name"))) {
+            throw HttpProblem.malformed("the body is not the query that the path names");
+        }
+    }
+
+    private static String kindOf(AuthorizedRequest request) {
+        return "query " + AccessScope.ofContract(request.parameters()).path();
+    }
+
+    /** The proof discloses all that the queries have read, so the client needs the scope of each namespace in it. */
+    private Bytes queryBatch(AuthorizedRequest request)
+            throws MalformedException, InterruptedException, ExecutionException {
+        QueryBatchCodec.BatchRequest wanted =
+                CanonicalReader.whole(request.takeBytes(), "request", QueryBatchCodec::readRequest);
+        QueryBatch batch = runBatch(request, wanted);
+        batch.results().forEach(result -> result.ifPresent(present -> chargeIfAborted(request, present)));
+        batch.proof().ifPresent(proof -> requireNamespaces(request, namespacesIn(proof), new HashSet<>()));
+        return body(ledger, out -> QueryBatchCodec.write(batch, out));
+    }
+
+    /** Gives no results if it cannot tell which query is at fault. The client then sends each alone. */
+    private QueryBatch runBatch(AuthorizedRequest request, QueryBatchCodec.BatchRequest wanted)
+            throws MalformedException, InterruptedException, ExecutionException {
+        QueryBatch unserved = new QueryBatch(Collections.nCopies(wanted.queries().size(), Optional.empty()), Optional.empty());
+        ContractId contract = new ContractId(request.parameters().get("contract"));
+        SchemaDecoder decoder = ledger.state().schemas().get(contract.name());
+        if (decoder == null) {
+            return unserved;
+        }
+        for (Bytes query : wanted.queries()) {
+            requireNamedQuery(request, decoder, query);
+        }
+        try {
+            return deadline.await(
+                    kindOf(request),
+                    () -> ledger.state()
+                            .queryBatch(request.readerForContracts(), contract, wanted.queries(), wanted.proof()));
+        } catch (HttpProblem problem) {
+            chargeIfAborted(request, asRevert(problem));
+            return unserved;
         }
     }
 
@@ -352,9 +403,11 @@ public final class EncodedRoutes {
     }
 
     private static Stream<String> namespacesIn(ProofResult result) {
-        List<Claim> claims =
-                result instanceof ProofResult.Created created ? created.proof().claims() : List.of();
-        return claims.stream()
+        return result instanceof ProofResult.Created created ? namespacesIn(created.proof()) : Stream.empty();
+    }
+
+    private static Stream<String> namespacesIn(Proof proof) {
+        return proof.claims().stream()
                 .flatMap(claim -> claim instanceof Claim.Held held ? Stream.of(held.space()) : Stream.empty());
     }
 
