@@ -31,11 +31,13 @@ final class Proposer {
     private long triedWorkVersion;
     private boolean triedEmpty;
 
-    // The batching delay, during which the leader gathers transactions.
+    // The batching delay, during which the leader gathers transactions. It waits for callers, which are counted as lanes.
     private long gatherView = NONE;
     private boolean gathered;
-    private int lastFinalTransactions;
-    private int concurrency; // the transactions that were pending when the last block became final, including its own
+    private int lanes; // with pending transactions
+    private int peakLanes; // since the last block became final
+    private int concurrency; // the peak before that block became final
+    private int lastFinalLanes; // an upper bound for the lanes in that block
     private int blockCostMillis;
     private boolean isRationed;
 
@@ -56,12 +58,15 @@ final class Proposer {
     void setLoad(EngineEvent.PendingTransactions pending) {
         blockCostMillis = pending.blockCostMillis();
         isRationed = pending.isRationed();
+        lanes = pending.lanes();
+        peakLanes = Math.max(peakLanes, lanes);
     }
 
     /** Called when a block with the given number of transactions is final and on disk. */
     void becameFinal(int transactions) {
-        lastFinalTransactions = transactions;
-        concurrency = core.readyTransactions() + transactions; // the node has removed them, and reported that, before
+        concurrency = peakLanes;
+        lastFinalLanes = Math.min(transactions, concurrency);
+        peakLanes = lanes; // the node has removed the block's transactions, and reported that, before
         workChanged();
     }
 
@@ -189,25 +194,24 @@ final class Proposer {
 
     /**
      * Whether to delay briefly for batching: consensus costs the same for one transaction as for a thousand. A full block never
-     * waits. Nor do up to {@link Timers#MAX_UNBATCHED} transactions, unless the last final block had more than that. Nothing
-     * waits while execution time is rationed.
+     * waits. Nor do the transactions of up to {@link Timers#MAX_UNBATCHED} lanes, unless the last final block had more than that.
+     * Nothing waits while execution time is rationed.
      */
     private boolean shouldBatch() {
-        int ready = core.readyTransactions();
         return !isRationed
-                && Math.max(ready, lastFinalTransactions) > Timers.MAX_UNBATCHED
-                && ready < core.parameters().maxBlockTransactions()
+                && Math.max(lanes, lastFinalLanes) > Timers.MAX_UNBATCHED
+                && core.readyTransactions() < core.parameters().maxBlockTransactions()
                 && !isBatchComplete();
     }
 
-    /** Clients that wait for their receipts send no more transactions than were recently pending at once. */
+    /** Callers wait for their receipts, so nothing more can arrive once as many lanes wait as were recently in use at once. */
     private boolean isBatchComplete() {
         ViewSlot top = core.views().peek(core.views().topNotarized());
         int inFlight = top == null || top.notarized() == null
                 ? 0
                 : core.blocks().transactionsThrough(top.notarized().block());
-        int expected = concurrency > Timers.MAX_UNBATCHED ? concurrency : Integer.MAX_VALUE;
-        return core.readyTransactions() - inFlight >= Math.min(expected, Timers.MAX_GATHERED);
+        return core.readyTransactions() - inFlight >= Timers.MAX_GATHERED
+                || (concurrency > Timers.MAX_UNBATCHED && lanes - inFlight >= concurrency);
     }
 
     private long gatherMillis() {

@@ -35,7 +35,7 @@ final class Timers {
     /** Allow the next signature for read barriers. */
     static final int BARRIER = 12;
 
-    /** Up to this many transactions are proposed without a batching delay. */
+    /** The transactions of up to this many lanes are proposed without a batching delay. */
     static final int MAX_UNBATCHED = 2;
     /** With this many new transactions, the fixed cost of a block no longer justifies a batching delay. */
     static final int MAX_GATHERED = 256;

@@ -53,6 +53,7 @@ final class Probe {
     boolean autoBuild = true;
     boolean autoFinalize = true;
     long now = 10_000;
+    int transactionsPerLane = 1;
     long nonce;
     BftEngine engine = new BftEngine();
     SigningWatermark watermark = SigningWatermark.NONE;
@@ -215,7 +216,7 @@ final class Probe {
 
     void finish(Effect.Finalize done) {
         if (ledger.finish(done.block(), done.certificate())) {
-            responses.add(new EngineEvent.PendingTransactions(ledger.held().size())); // in a node's order
+            responses.add(pending()); // in a node's order
             responses.add(new EngineEvent.Finalized(
                     ledger.head().header(), ledger.head().hash(), ledger.headCertificate(), ledger.epochInfo()));
         }
@@ -230,7 +231,12 @@ final class Probe {
 
     void work(long... transactions) {
         Arrays.stream(transactions).forEach(ledger::hold);
-        handle(new EngineEvent.PendingTransactions(ledger.held().size()));
+        handle(pending());
+    }
+
+    private EngineEvent pending() {
+        int ready = ledger.held().size();
+        return new EngineEvent.PendingTransactions(ready, 0, false, (ready + transactionsPerLane - 1) / transactionsPerLane);
     }
 
     NodeId node(int validator) {

@@ -104,6 +104,34 @@ class VotingRulesTest {
     }
 
     @Test
+    void theTransactionsOfOneLaneNeverWait() {
+        Probe single = new Probe(1, 0);
+        single.transactionsPerLane = 16;
+        single.start();
+
+        single.work(LongStream.rangeClosed(1, 16).toArray());
+        assertThat(single.ledger.isFinal(16)).isTrue();
+        single.work(17, 18, 19);
+        assertThat(single.ledger.isFinal(19)).isTrue();
+        single.work(20);
+        assertThat(single.ledger.isFinal(20)).isTrue();
+    }
+
+    @Test
+    void theBatchingDelayEndsWhenAllRecentLanesAreBackEvenWithFewerTransactions() {
+        Probe single = new Probe(1, 0);
+        single.transactionsPerLane = 4;
+        single.start();
+        single.work(LongStream.rangeClosed(1, 12).toArray());
+        single.fire(Timers.GATHER);
+
+        single.work(LongStream.rangeClosed(13, 20).toArray());
+        assertThat(single.ledger.isFinal(13)).isFalse();
+        single.work(21);
+        assertThat(single.ledger.isFinal(21)).isTrue();
+    }
+
+    @Test
     void aLargeBatchIsProposedWithoutDelay() {
         Probe leader = Probe.running(4, 1);
         leader.work(LongStream.range(1, Timers.MAX_GATHERED).toArray());

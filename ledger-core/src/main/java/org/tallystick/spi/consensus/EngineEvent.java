@@ -129,8 +129,16 @@ public sealed interface EngineEvent {
      * @param blockCostMillis the time that this node has recently needed to execute and commit a block, rounded down. Execution
      *     counts for no more than the commit. An engine may batch for longer while blocks are expensive
      * @param isRationed whether the node rations execution time, so that batching would only delay the clients that use little
+     * @param lanes the number of account lanes with pending transactions, at most {@code readyTransactions}. Each stands for one
+     *     caller, since a client reuses a lane only when it has the receipts of all transactions in it
      */
-    record PendingTransactions(int readyTransactions, int blockCostMillis, boolean isRationed) implements EngineEvent {
+    record PendingTransactions(int readyTransactions, int blockCostMillis, boolean isRationed, int lanes)
+            implements EngineEvent {
+        /** Creates the event for transactions that each have a lane of their own. */
+        public PendingTransactions(int readyTransactions, int blockCostMillis, boolean isRationed) {
+            this(readyTransactions, blockCostMillis, isRationed, readyTransactions);
+        }
+
         /** Creates the event of a node on which blocks take no time. */
         public PendingTransactions(int readyTransactions) {
             this(readyTransactions, 0, false);

@@ -277,6 +277,11 @@ public final class Mempool {
         return Math.max(0, ready); // debts change concurrently
     }
 
+    /** Returns the number of lanes with a pending transaction. */
+    synchronized int laneCount() {
+        return lanes.size();
+    }
+
     /** Returns up to {@code limit} transactions that are {@linkplain PendingLane#pollOverdue overdue}, as singleton lists. */
     public synchronized List<List<EncodedTransaction>> overdue(long beforeMillis, int limit) {
         List<List<EncodedTransaction>> overdue = new ArrayList<>();

@@ -231,8 +231,12 @@ public final class MempoolCoordinator {
         if (notificationPending.compareAndSet(false, true)) {
             engine.accept(() -> {
                 notificationPending.set(false); // clear before reading, so that later arrivals notify again
+                int ready = mempool.proposable(scheduler);
                 return new EngineEvent.PendingTransactions(
-                        mempool.proposable(scheduler), blockCostMillis.getAsInt(), scheduler.isRationing());
+                        ready,
+                        blockCostMillis.getAsInt(),
+                        scheduler.isRationing(),
+                        Math.min(ready, mempool.laneCount()));
             });
         }
     }
