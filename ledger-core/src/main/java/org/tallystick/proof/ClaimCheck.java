@@ -1,5 +1,6 @@
 package org.tallystick.proof;
 
+import java.util.function.Supplier;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.crypto.Sha256;
@@ -44,25 +45,25 @@ final class ClaimCheck {
                             header.transactionCount(),
                             included.path(),
                             header.transactionRoot()),
-                    "transaction " + TransactionCodec.id(included.transaction().body())
+                    () -> "transaction " + TransactionCodec.id(included.transaction().body())
                             + " is not proven to be at index " + included.index());
         } else if (claim instanceof Claim.Ended ended) {
             require(
                     holds(ended),
-                    "the outcome of transaction " + ended.receipt().transactionId() + " is not proven to be this one");
+                    () -> "the outcome of transaction " + ended.receipt().transactionId() + " is not proven to be this one");
         } else if (claim instanceof Claim.Held held) {
             Hash key = StateKeys.hash(held.space(), held.key());
             require(
                     KeyProofs.root(held.proof(), key, held.value().map(Sha256::hash))
                             .filter(header.stateRoot()::equals)
                             .isPresent(),
-                    "the key " + held.key() + " of '" + held.space() + "' is not proven to have "
+                    () -> "the key " + held.key() + " of '" + held.space() + "' is not proven to have "
                             + (held.value().isPresent() ? "this value" : "no value"));
         } else if (claim instanceof Claim.Logged logged) {
             check(logged.segment());
             require(
                     logged.entry().isPresent(),
-                    "entry " + logged.index() + " of the log " + logged.log() + " is not proven to be this one");
+                    () -> "entry " + logged.index() + " of the log " + logged.log() + " is not proven to be this one");
         } else if (claim instanceof Claim.Continues continues) {
             require(
                     MerkleProofs.verifyConsistency(
@@ -71,7 +72,7 @@ final class ClaimCheck {
                             header.height(),
                             header.historyRoot(),
                             continues.path()),
-                    "the history of the first " + continues.size() + " blocks with root " + continues.root()
+                    () -> "the history of the first " + continues.size() + " blocks with root " + continues.root()
                             + " is not proven to be a prefix of its history");
         } else if (claim instanceof Claim.Link link) {
             Hash leaf = MerkleTree.leafHash(link.block().toBytes());
@@ -96,7 +97,10 @@ final class ClaimCheck {
                         header.receiptRoot());
     }
 
-    private void require(boolean holds, String otherwise) throws InvalidProofException {
-        ProofCheck.require(holds, Reason.BAD_CLAIM, "of block " + header.height() + ": " + otherwise);
+    /** The message is built only for a failure, since it takes longer than the check. */
+    private void require(boolean holds, Supplier<String> otherwise) throws InvalidProofException {
+        if (!holds) {
+            throw new InvalidProofException(Reason.BAD_CLAIM, "of block " + header.height() + ": " + otherwise.get());
+        }
     }
 }

@@ -78,7 +78,9 @@ final class GatewayPool {
      * starts after the timeout, which includes the wait for the limiter.
      */
     <T> CompletableFuture<T> execute(GatewayCall<T> call, IfStale ifStale, RequestLimiter limiter) {
-        return start(new Attempts<>(call, ifStale, /* mayShare= */ false), limiter);
+        Attempts<T> attempts = new Attempts<>(call, ifStale);
+        limiter.run(attempts::next, attempts.result);
+        return attempts.result;
     }
 
     /**
@@ -123,15 +125,17 @@ final class GatewayPool {
     }
 
     /**
-     * Like {@link #execute}, for the submission of a transaction. Its first attempt may share a request with others. Retries
+     * Like {@link #execute}, for the submission of a transaction. Unless it is the only one, its first attempt may share a request. Retries
      * do not, so that a proxy which buffers responses cannot hold them back behind a stuck transaction again.
      */
     <T> CompletableFuture<T> submit(GatewayCall<T> call, RequestLimiter limiter) {
-        return start(new Attempts<>(call, IfStale.PROCEED, /* mayShare= */ true), limiter);
-    }
-
-    private static <T> CompletableFuture<T> start(Attempts<T> attempts, RequestLimiter limiter) {
-        limiter.run(attempts::next, attempts.result);
+        Attempts<T> attempts = new Attempts<>(call, IfStale.PROCEED);
+        limiter.run(
+                () -> {
+                    attempts.mayShare = limiter.inFlight() > 1 || batcher.hasJustShared();
+                    attempts.next();
+                },
+                attempts.result);
         return attempts.result;
     }
 
@@ -245,10 +249,9 @@ final class GatewayPool {
         private boolean requiresSync = true;
         private boolean mayShare;
 
-        Attempts(GatewayCall<T> call, IfStale ifStale, boolean mayShare) {
+        Attempts(GatewayCall<T> call, IfStale ifStale) {
             this.call = call;
             this.ifStale = ifStale;
-            this.mayShare = mayShare;
         }
 
         void next() {

@@ -53,16 +53,17 @@ final class HttpTransport implements AutoCloseable {
         }
     }
 
+    /** @param executor also runs the JDK's steps, which saves two thread switches; it must tolerate a blocking name lookup */
     HttpTransport(NodeRuntime runtime, Executor executor, Optional<SSLContext> tls, Duration connectTimeout) {
         this.runtime = runtime;
         this.executor = executor;
-        this.blocking = runtime.callbacks("http"); // host name lookups block
+        this.blocking = runtime.callbacks("addresses");
         this.addresses = new AddressFailover(blocking, runtime::nanoTime, connectTimeout.dividedBy(4));
         HttpClient.Builder builder = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(connectTimeout)
                 .proxy(addresses)
-                .executor(blocking);
+                .executor(executor);
         tls.ifPresent(builder::sslContext);
         this.http = builder.build();
         this.selector = selectorOf(http);
@@ -84,8 +85,14 @@ final class HttpTransport implements AutoCloseable {
 
     /** Like the other {@code send}, with a handler for the status 200 that must itself limit the size. */
     CompletableFuture<Reply> send(HttpRequest request, HttpResponse.BodyHandler<Bytes> handler, Duration timeout) {
-        CompletableFuture<HttpResponse<Bytes>> exchange = start(
-                request, head -> head.statusCode() == 200 ? handler.apply(head) : new BoundedBuffer(MAX_PROBLEM_BYTES));
+        CompletableFuture<Reply> received = new CompletableFuture<>();
+        CompletableFuture<HttpResponse<Bytes>> exchange = start(request, received, head -> {
+            HttpResponse.BodySubscriber<Bytes> body =
+                    head.statusCode() == 200 ? handler.apply(head) : new BoundedBuffer(MAX_PROBLEM_BYTES);
+            var unused =
+                    body.getBody().thenAccept(bytes -> received.complete(new Reply(head.statusCode(), head.headers(), bytes)));
+            return body;
+        });
         CompletableFuture<Reply> reply = new CompletableFuture<>();
         Scheduler.Scheduled timer = runtime.schedule(
                 timeout,
@@ -94,11 +101,11 @@ final class HttpTransport implements AutoCloseable {
                             AttemptFailure.unfinished("TIMEOUT", "no response within " + timeout.toMillis() + " ms"));
                     exchange.cancel(true);
                 }));
-        exchange.whenCompleteAsync(
+        exchange.thenCompose(ended -> received).whenCompleteAsync(
                 (response, failure) -> {
                     timer.cancel();
                     if (failure == null) {
-                        reply.complete(new Reply(response.statusCode(), response.headers(), response.body()));
+                        reply.complete(response);
                     } else {
                         reply.completeExceptionally(failure);
                     }
@@ -108,24 +115,32 @@ final class HttpTransport implements AutoCloseable {
     }
 
     /** Starts an exchange without a time limit. Cancelling the future closes its connection. */
-    synchronized <T> CompletableFuture<HttpResponse<T>> start(
-            HttpRequest request, HttpResponse.BodyHandler<T> handler) {
+    <T> CompletableFuture<HttpResponse<T>> start(HttpRequest request, HttpResponse.BodyHandler<T> handler) {
+        return start(request, new CompletableFuture<>(), handler);
+    }
+
+    /**
+     * @param received completes the result early, without a value. The JDK would do that later, in the common pool: behind the
+     *     host's own tasks, or with fewer than three processors on a new thread for each response.
+     */
+    private synchronized <T> CompletableFuture<HttpResponse<T>> start(
+            HttpRequest request, CompletableFuture<?> received, HttpResponse.BodyHandler<T> handler) {
         if (isClosed) {
             return CompletableFuture.failedFuture(new LedgerClosedException());
         }
         long startedAtNanos = runtime.nanoTime();
-        CompletableFuture<HttpResponse<T>> exchange = http.sendAsync(
-                        request, handler) // its stages pass on a cancellation
-                .exceptionallyAsync(
-                        failure -> {
-                            Throwable cause = Throwables.unwrap(failure);
-                            if (AttemptFailure.isUnconnected(cause)
-                                    || (cause instanceof IOException && addresses.hasDetour(request.uri()))) {
-                                addresses.onFailure(request.uri(), startedAtNanos);
-                            }
-                            throw new CompletionException(cause);
-                        },
-                        blocking);
+        CompletableFuture<HttpResponse<T>> sent = http.sendAsync(request, handler); // its stages pass on a cancellation
+        var unused = received.thenRun(() -> sent.complete(null));
+        CompletableFuture<HttpResponse<T>> exchange = sent.exceptionallyAsync(
+                failure -> {
+                    Throwable cause = Throwables.unwrap(failure);
+                    if (AttemptFailure.isUnconnected(cause)
+                            || (cause instanceof IOException && addresses.hasDetour(request.uri()))) {
+                        addresses.onFailure(request.uri(), startedAtNanos);
+                    }
+                    throw new CompletionException(cause);
+                },
+                blocking);
         exchanges.add(exchange);
         exchange.whenCompleteAsync((response, failure) -> forget(exchange), executor);
         return exchange;

@@ -40,7 +40,6 @@ final class QueryBatcher {
     private final OwnContracts contracts;
     private final ReadyParts<Part> ready;
     private final AtomicInteger pending = new AtomicInteger();
-    private volatile boolean hasJustShared;
     private volatile long pausedUntilNanos;
 
     /** @param result empty if the query must be sent alone */
@@ -73,7 +72,7 @@ final class QueryBatcher {
         CompletableFuture<Optional<QueryResult>> shared = new CompletableFuture<>();
         if (earlier >= RequestLimiter.MAX_WAITING) {
             shared.completeExceptionally(RequestLimiter.full());
-        } else if ((earlier == 0 && !hasJustShared) || isPaused() || QueryReplay.shorterPage(query).isPresent()) {
+        } else if ((earlier == 0 && !ready.wereSeveral()) || isPaused() || QueryReplay.shorterPage(query).isPresent()) {
             shared.complete(Optional.empty()); // a long page needs a proof to itself
         } else {
             ready.add(new Part(contract, query, encoded, shared));
@@ -88,7 +87,6 @@ final class QueryBatcher {
     }
 
     private void sendAll(List<Part> parts) {
-        hasJustShared = parts.size() > 1;
         Map<Class<?>, List<Part>> byType = new LinkedHashMap<>();
         parts.forEach(part -> byType.computeIfAbsent(part.query().getClass(), type -> new ArrayList<>())
                 .add(part));

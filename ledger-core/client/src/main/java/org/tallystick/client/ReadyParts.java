@@ -17,12 +17,18 @@ final class ReadyParts<P> {
     private final Executor callbacks;
     private final Consumer<List<P>> sender;
     private List<P> waiting = new ArrayList<>(); // guarded by this
+    private volatile boolean wereSeveral;
 
     /** @param sender gets the parts in their order, on the executor */
     ReadyParts(Executor executor, Executor callbacks, Consumer<List<P>> sender) {
         this.executor = executor;
         this.callbacks = callbacks;
         this.sender = sender;
+    }
+
+    /** Whether the last parts were several. The next one is then worth adding even if no other is pending yet. */
+    boolean wereSeveral() {
+        return wereSeveral;
     }
 
     void add(P part) {
@@ -39,6 +45,7 @@ final class ReadyParts<P> {
     private synchronized List<P> take() {
         List<P> parts = waiting;
         waiting = new ArrayList<>();
+        wereSeveral = parts.size() > 1;
         return parts;
     }
 

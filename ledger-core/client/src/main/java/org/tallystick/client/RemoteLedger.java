@@ -86,8 +86,8 @@ import org.tallystick.support.internal.Throwables;
  * Reads never go back in time, and never come from a node that knows it is cut off or behind. A request fails with
  * {@link GatewayException} if no gateway serves it.
  *
- * <p>At most 256 submissions and 32 reads are in flight, on as many connections. Up to 20,000 more of each wait.
- * Transactions that are ready at the same time share a request. If the first IP address of a gateway is down, the
+ * <p>At most 256 submissions and 32 requests for reads are in flight, on as many connections. Up to 20,000 of each wait.
+ * Transactions, or queries of one type, that are ready at the same time share a request. If the first IP address of a gateway is down, the
  * client uses the next. For {@code https} it then listens on a loopback port, as a tunnel; TLS stays end to end.
  *
  * <p>Thread-safe. Share one client in an application; it has a few threads, and connections to the gateways.

@@ -10,11 +10,13 @@ import org.tallystick.api.LedgerBusyException;
 final class RequestLimiter {
     static final int MAX_WAITING = 20_000;
 
+    private final int maxInFlight;
     private final Executor executor;
     private final Deque<Runnable> waiting = new ArrayDeque<>(); // guarded by this
     private int free; // guarded by this
 
     RequestLimiter(int maxInFlight, Executor executor) {
+        this.maxInFlight = maxInFlight;
         this.free = maxInFlight;
         this.executor = executor;
     }
@@ -40,6 +42,10 @@ final class RequestLimiter {
             }
         }
         result.completeExceptionally(full());
+    }
+
+    synchronized int inFlight() {
+        return maxInFlight - free;
     }
 
     static LedgerBusyException full() {

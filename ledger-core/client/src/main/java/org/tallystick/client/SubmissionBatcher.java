@@ -70,6 +70,11 @@ final class SubmissionBatcher {
         ready.add(new Part(gateway, query, call.content().orElseThrow().bytes(), minHeight, reply));
     }
 
+    /** See {@link ReadyParts#wereSeveral}. */
+    boolean hasJustShared() {
+        return ready.wereSeveral();
+    }
+
     private void sendAll(List<Part> parts) {
         for (List<Part> sharing : ReadyParts.split(
                 parts, SharedRequestCodec.MAX_PARTS, part -> part.transaction().size(), Part::hasSameTarget)) {

@@ -45,6 +45,7 @@ import org.tallystick.gateway.internal.routes.StaticFiles;
 import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.GatewayCapacity;
 import org.tallystick.internal.client.remote.PositionToken;
+import org.tallystick.internal.client.remote.QueryBatchCodec;
 import org.tallystick.internal.client.remote.SharedRequestCodec;
 import org.tallystick.internal.client.remote.SubjectFilter;
 import org.tallystick.internal.client.remote.WireCodec;
@@ -202,6 +203,10 @@ public final class GatewayCases {
                         out -> WireCodec.write(
                                 new WireCodec.QuotedCall(SampleLedger.ACCOUNT, TokenContract.ID, call), out)),
                 encoded("queries/token/BalanceOf", out -> out.raw(query)),
+                encoded(
+                        "query-batches/token/BalanceOf",
+                        out -> out.raw(QueryBatchCodec.encode(
+                                new QueryBatchCodec.BatchRequest(List.of(query, query), Optional.of(ofReceipt))))),
                 encoded("history/token/balances", out -> WireCodec.write(history, out)),
                 encoded(
                         "history/token/balances/value",

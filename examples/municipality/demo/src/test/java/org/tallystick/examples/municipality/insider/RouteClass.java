@@ -29,7 +29,7 @@ enum RouteClass {
             "(GET /v1/contracts/[^/]+/history|POST /v1/encoded/history/[^/]+)/[^/]+/value",
             "GET /v1/(proofs/state|proofs/rows)/[^/]+/[^/]+",
             "GET /v1/streams/(events|rows)",
-            "POST /v1/(contracts/[^/]+/queries|encoded/(queries|history|events)/[^/]+)/[^/]+",
+            "POST /v1/(contracts/[^/]+/queries|encoded/(queries|query-batches|history|events)/[^/]+)/[^/]+",
             "POST /v1/encoded/(proofs|query-proofs)"),
     /** The entries of the contract {@code log}, which the town does not use. */
     LOG("GET /v1/proofs/entries/[^/]+"),

@@ -156,10 +156,15 @@ public final class ReaderAuthorizer implements RequestAuthorizer {
                         .isPresent();
     }
 
-    /** Throws an {@link HttpProblem} unless the request {@link #mayRead} the scope. */
+    /** Throws an {@link HttpProblem} unless the request may also read another scope. Caches like {@link #authorize}, but blocks. */
     public void requireRead(AuthorizedRequest request, AccessScope scope) {
-        if (!mayRead(request, scope)) {
-            throw request.reader().map(reader -> missingRole(reader, scope)).orElseGet(ReaderAuthorizer::missingToken);
+        if (isPublic(scope)) {
+            return;
+        }
+        AccountId reader = request.reader().orElseThrow(ReaderAuthorizer::missingToken);
+        String header = request.head().headers().find("authorization").orElseThrow();
+        if (!decide(header, request.head(), scope).mayRead()) {
+            throw missingRole(reader, scope);
         }
     }
 
