@@ -111,6 +111,19 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <!-- The remote baseline of the command load. Only for compiling; jetcd.xml has the libraries that it runs with. -->
+      <groupId>io.etcd</groupId>
+      <artifactId>jetcd-core</artifactId>
+      <version>0.8.5</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>

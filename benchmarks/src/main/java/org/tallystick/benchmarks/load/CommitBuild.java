@@ -16,7 +16,7 @@ import org.tallystick.benchmarks.testnet.StandaloneNodes;
 import org.tallystick.support.AtomicFiles;
 
 /**
- * The libraries and the CLI of one commit.
+ * The libraries and the CLI of one commit, or of {@linkplain EtcdInstallation etcd}.
  *
  * @param name the commit's abbreviated id, or {@link #CHECKOUT}
  * @param classPath the class path of a driver that uses those libraries
@@ -73,9 +73,5 @@ record CommitBuild(String name, String classPath, Path cli) {
     private static Path locationOf(Class<?> type) {
         return Path.of(URI.create(
                 type.getProtectionDomain().getCodeSource().getLocation().toString()));
-    }
-
-    boolean isCheckout() {
-        return name.equals(CHECKOUT);
     }
 }

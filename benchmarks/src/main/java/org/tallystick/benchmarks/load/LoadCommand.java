@@ -7,8 +7,10 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.tallystick.benchmarks.ExitStatus;
@@ -22,15 +24,16 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** Measures the write path of this checkout, alone or in alternation with another commit. */
+/** Measures this checkout through its public API, alone or in alternation with another commit and with etcd. */
 @Command(
         name = "load",
         sortOptions = false,
         description = {
-            "Measures writes through the public API, and compares them with another commit.",
-            "Each scenario starts a new ledger, writes until the JIT has settled, measures in rounds, and reads every"
-                    + " write back. With --against, the two commits take turns, and all scenarios take about 15"
-                    + " minutes. The exit code is 1 if a write is wrong or a target is missed."
+            "Measures writes and reads through the public API, against another commit, SQLite and etcd.",
+            "Each scenario starts a new ledger, runs until the JIT has settled, measures in rounds, and checks every"
+                    + " value. The two sides of a ratio take turns. The etcd scenarios need etcd on the PATH. With"
+                    + " --against, all scenarios take about 30 minutes. The exit code is 1 if a value is wrong or a"
+                    + " target is missed."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -38,6 +41,11 @@ import tools.jackson.databind.JsonNode;
             "  bench.sh load --scenarios log --jvm-flag=-XX:StartFlightRecording=filename=log.jfr"
         })
 public final class LoadCommand implements Callable<Integer> {
+    /** The gateways' ports start here for the first driver of a group, and {@link #PORT_DISTANCE} higher for each next one. */
+    private static final int BASE_PORT = 18_700;
+
+    private static final int PORT_DISTANCE = 10;
+
     @Spec
     private CommandSpec spec;
 
@@ -51,16 +59,13 @@ public final class LoadCommand implements Callable<Integer> {
             description = "Any of ${COMPLETION-CANDIDATES}. Default: all but volume.")
     private Set<LoadScenario> scenarios = EnumSet.complementOf(EnumSet.of(LoadScenario.VOLUME));
 
-    @Option(
-            names = "--rounds",
-            paramLabel = "N",
-            description = "Measurements of each commit. Default: ${DEFAULT-VALUE}.")
-    private int rounds = 3;
+    @Option(names = "--rounds", paramLabel = "N", description = "Measurements of each commit. Default: 3; 7 for open.")
+    private Optional<Integer> rounds = Optional.empty();
 
     @Option(
             names = "--duration",
             paramLabel = "TIME",
-            description = "The length of a measurement. Default: 5s; 10s for log-cluster.")
+            description = "The length of a measurement. Default: 5s; 3s for reads; 10s for log-cluster.")
     private Optional<Duration> duration = Optional.empty();
 
     @Option(
@@ -72,7 +77,7 @@ public final class LoadCommand implements Callable<Integer> {
     @Option(
             names = "--entries",
             paramLabel = "N",
-            description = "The appends of disk, and a tenth of those of volume. Default: ${DEFAULT-VALUE}.")
+            description = "The entries of disk and log-get, and a tenth of those of volume. Default: ${DEFAULT-VALUE}.")
     private long entries = 1_000_000;
 
     @Option(
@@ -88,21 +93,49 @@ public final class LoadCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (rounds < 1 || entries < 1 || duration.filter(Duration::isZero).isPresent()) {
+        if (rounds.orElse(1) < 1
+                || entries < 1
+                || duration.filter(Duration::isZero).isPresent()) {
             throw new ParameterException(spec.commandLine(), "--rounds, --duration and --entries must be positive.");
         }
-        CommitBuild checkout = CommitBuild.ofCheckout();
-        List<CommitBuild> compared = against == null ? List.of(checkout) : List.of(buildOther(), checkout);
+        Optional<Path> etcd = EtcdInstallation.find(System.getenv().getOrDefault("PATH", ""));
+        List<LoadScenario> skipped = scenarios.stream()
+                .filter(scenario -> scenario.needsEtcd() && etcd.isEmpty())
+                .toList();
         List<LoadRun> runs = new ArrayList<>();
-        for (LoadScenario scenario : scenarios) {
-            runs.addAll(run(scenario, scenario.isCompared() ? compared : List.of(checkout)));
-            if (json != null) {
-                Json.write(json, new LoadReport(runs).fields()); // survives the failure of a later scenario
-            }
+        LoadReport report = new LoadReport(runs, skipped);
+        save(report);
+        for (List<Subject> group : plan(etcd)) {
+            runs.addAll(run(group));
+            report = new LoadReport(runs, skipped);
+            save(report); // survives the failure of a later scenario
         }
-        LoadReport report = new LoadReport(runs);
         report.lines().forEach(spec.commandLine().getOut()::println);
         return ExitStatus.of(report.hasPassed());
+    }
+
+    private void save(LoadReport report) throws IOException {
+        if (json != null) {
+            Json.write(json, report.fields());
+        }
+    }
+
+    /** Builds what the scenarios need, and returns the groups that take turns. */
+    private List<List<Subject>> plan(Optional<Path> etcd) throws IOException, InterruptedException {
+        CommitBuild checkout = CommitBuild.ofCheckout();
+        List<CommitBuild> compared = against == null ? List.of(checkout) : List.of(buildOther(), checkout);
+        List<CommitBuild> ofEtcd = etcd.isPresent() && scenarios.stream().anyMatch(LoadScenario::needsEtcd)
+                ? List.of(EtcdInstallation.withClient(etcd.get()))
+                : List.of();
+        Map<LoadScenario, List<Subject>> groups = new TreeMap<>();
+        for (LoadScenario scenario : EnumSet.copyOf(scenarios)) {
+            List<CommitBuild> ofTallystick = scenario.isCompared() ? compared : List.of(checkout);
+            for (CommitBuild build : scenario.needsEtcd() ? ofEtcd : ofTallystick) {
+                groups.computeIfAbsent(scenario.group(), group -> new ArrayList<>())
+                        .add(new Subject(scenario, build));
+            }
+        }
+        return List.copyOf(groups.values());
     }
 
     private CommitBuild buildOther() throws IOException, InterruptedException {
@@ -110,42 +143,42 @@ public final class LoadCommand implements Callable<Integer> {
                 .orElseThrow(() -> new ParameterException(spec.commandLine(), "There is no commit " + against + ".")));
     }
 
-    /** The drivers of all commits stay open, so that each warms up once. Only one has load at a time. */
-    private List<LoadRun> run(LoadScenario scenario, List<CommitBuild> builds) throws IOException {
-        List<String> flags =
-                Stream.concat(scenario.jvmFlags().stream(), jvmFlags.stream()).toList();
+    /** The drivers of a group stay open, so that each warms up once. Only one has load at a time. */
+    private List<LoadRun> run(List<Subject> group) throws IOException {
         List<Side> sides = new ArrayList<>();
         try (TemporaryDirectory directory = new TemporaryDirectory()) {
             try {
-                for (CommitBuild build : builds) {
-                    Path home = directory.path().resolve(build.name());
-                    DriverProcess driver =
-                            new DriverProcess(DriverProcess.LOCAL, build, flags, home, scenario.system(build));
-                    sides.add(new Side(scenario, build.name(), driver));
+                for (Subject subject : group) {
+                    Path home = directory.path().resolve("driver" + sides.size());
+                    sides.add(start(subject, home, BASE_PORT + PORT_DISTANCE * sides.size()));
                 }
-                return alternate(scenario, sides);
+                return alternate(group.get(0).scenario(), sides);
             } finally {
                 sides.forEach(side -> side.driver.close());
             }
         }
     }
 
-    private List<LoadRun> alternate(LoadScenario scenario, List<Side> sides) throws IOException {
+    private Side start(Subject subject, Path home, int basePort) throws IOException {
+        LoadScenario scenario = subject.scenario();
+        CommitBuild build = subject.build();
+        List<String> flags =
+                Stream.concat(scenario.jvmFlags().stream(), jvmFlags.stream()).toList();
+        List<String> system = scenario.system(build, basePort);
+        return new Side(scenario, build.name(), new DriverProcess(DriverProcess.LOCAL, build, flags, home, system));
+    }
+
+    private List<LoadRun> alternate(LoadScenario first, List<Side> sides) throws IOException {
         for (Side side : sides) {
             side.driver.receive();
         }
-        if (scenario.fills() > 0) {
-            for (int i = 0; i < scenario.fills(); i++) {
-                sides.get(0).measure("fill", entries);
-            }
-        } else {
+        for (Side side : sides) {
+            side.prepare();
+        }
+        int count = first.isFill() ? first.rounds() : rounds.orElse(first.rounds());
+        for (int round = 0; round < count; round++) {
             for (Side side : sides) {
-                side.warmUp(warmup.orElse(scenario.maxWarmup()));
-            }
-            for (int round = 0; round < rounds; round++) {
-                for (Side side : sides) {
-                    side.measure("measure", duration.orElse(scenario.duration()).toMillis());
-                }
+                side.measure();
             }
         }
         for (Side side : sides) {
@@ -153,12 +186,16 @@ public final class LoadCommand implements Callable<Integer> {
         }
         List<LoadRun> runs = new ArrayList<>();
         for (Side side : sides) {
-            runs.add(new LoadRun(scenario, side.commit, side.warmupResponse, side.responses, side.driver.receive()));
+            runs.add(new LoadRun(
+                    side.scenario, side.commit, side.warmupResponse, side.responses, side.driver.receive()));
         }
         return runs;
     }
 
-    /** One commit's driver in a scenario, and its responses so far. */
+    /** A scenario on one build. */
+    private record Subject(LoadScenario scenario, CommitBuild build) {}
+
+    /** One build's driver in a scenario, and its responses so far. */
     private final class Side {
         private final LoadScenario scenario;
         private final String commit;
@@ -172,20 +209,37 @@ public final class LoadCommand implements Callable<Integer> {
             this.driver = driver;
         }
 
-        void warmUp(Duration limit) throws IOException {
-            JsonNode response = driver.ask("warm " + scenario.inFlight() + " " + limit.toMillis());
-            warmupResponse = Optional.of(response);
-            showProgress("warmed up for " + LoadReport.describeWarmup(response));
+        void prepare() throws IOException {
+            if (scenario.isRead()) {
+                driver.ask("preload " + scenario.values(entries));
+            }
+            if (!scenario.maxWarmup().isZero()) {
+                Duration limit = warmup.orElse(scenario.maxWarmup());
+                JsonNode response = driver.ask("warm " + scenario.inFlight() + " " + limit.toMillis());
+                warmupResponse = Optional.of(response);
+                showProgress("warmed up for " + LoadReport.describeWarmup(response));
+            }
         }
 
-        void measure(String request, long amount) throws IOException {
-            JsonNode response = driver.ask(request + " " + scenario.inFlight() + " " + amount);
+        void measure() throws IOException {
+            JsonNode response = driver.ask(request());
             responses.add(response);
             showProgress(String.format(
                     Locale.ROOT,
-                    "round %d, %,.0f writes/s",
+                    "round %d, %,.0f/s, p50 %,.3f ms",
                     responses.size(),
-                    response.get("per_s").asDouble()));
+                    response.get("per_s").asDouble(),
+                    response.get("p50_ms").asDouble()));
+        }
+
+        private String request() {
+            if (scenario == LoadScenario.OPEN) {
+                return "fill 1 1";
+            } else if (scenario.isFill()) {
+                return "fill " + scenario.inFlight() + " " + entries;
+            }
+            return "measure " + scenario.inFlight() + " "
+                    + duration.orElse(scenario.duration()).toMillis();
         }
 
         private void showProgress(String text) {

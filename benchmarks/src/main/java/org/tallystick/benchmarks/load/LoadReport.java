@@ -10,17 +10,22 @@ import tools.jackson.databind.JsonNode;
 
 /** The results of the command {@code load}, for the console and as JSON. */
 final class LoadReport {
+    private static final String NO_ETCD = "etcd is not on the PATH";
+
     private final List<LoadRun> runs;
+    private final List<LoadScenario> skipped;
     private final Map<LoadGoal, Double> results = new EnumMap<>(LoadGoal.class);
 
-    LoadReport(List<LoadRun> runs) {
+    /** Takes the runs, and the scenarios that were skipped for lack of etcd. */
+    LoadReport(List<LoadRun> runs, List<LoadScenario> skipped) {
+        this.skipped = List.copyOf(skipped);
         this.runs = List.copyOf(runs);
         for (LoadGoal goal : LoadGoal.values()) {
             goal.valueIn(runs).ifPresent(value -> results.put(goal, value));
         }
     }
 
-    /** Whether every write was read back, and every measured target is met. */
+    /** Whether every value was read as it was written, and every measured target is met. */
     boolean hasPassed() {
         return problems().isEmpty()
                 && results.entrySet().stream()
@@ -34,40 +39,57 @@ final class LoadReport {
     Map<String, Object> fields() {
         Map<String, Object> fields = new LinkedHashMap<>();
         results.forEach((goal, value) -> fields.put(goal.field(), value));
+        if (!skipped.isEmpty()) {
+            fields.put(
+                    "skipped",
+                    Map.of("scenarios", skipped.stream().map(String::valueOf).toList(), "reason", NO_ETCD));
+        }
         fields.put("runs", runs.stream().map(LoadRun::fields).toList());
         return fields;
     }
 
     List<String> lines() {
         List<String> lines = new ArrayList<>();
-        lines.add("scenario        commit     in flight   writes/s    p50 ms    p99 ms   JIT   warm-up");
+        lines.add("scenario        commit     in flight      per s     p50 ms     p99 ms    CPU us   JIT   warm-up");
         runs.forEach(run -> lines.add(row(run)));
         if (!results.isEmpty()) {
             lines.add("");
-            lines.add("result                  value   target");
+            lines.add("result                      value   target");
         }
         results.forEach((goal, value) -> lines.add(String.format(
                 Locale.ROOT,
-                "%-20s %8.2f   %-9s %s",
+                "%-24s %8.2f   %-9s %s",
                 goal.field(),
                 value,
                 goal.target(),
                 goal.isMetBy(value) ? "met" : "MISSED")));
         lines.add("");
-        lines.addAll(problems().isEmpty() ? List.of("Every write was read back.") : problems());
+        if (!skipped.isEmpty()) {
+            lines.add("Skipped " + skipped + " and the ratios to etcd, because " + NO_ETCD + ".");
+        }
+        lines.addAll(
+                problems().isEmpty() ? List.of("Every write was read back, and every read was correct.") : problems());
         return lines;
     }
 
     private static String row(LoadRun run) {
-        return String.format(
+        String name = String.format(
                 Locale.ROOT,
-                "%-15s %-10s %,9d %,10.0f %,9.2f %,9.2f %3.0f %%   %s",
+                "%-15s %-10s %,9d",
                 run.scenario(),
                 run.commit(),
-                run.scenario().inFlight(),
+                run.scenario().inFlight());
+        String latencies = String.format(Locale.ROOT, " %,10.3f %,10.3f", run.p50(), run.p99());
+        if (run.scenario() == LoadScenario.OPEN) {
+            return name + " ".repeat(11) + latencies; // the other columns would describe the driver, not its programs
+        }
+        return String.format(
+                Locale.ROOT,
+                "%s %,10.0f%s %,9.1f %3.0f %%   %s",
+                name,
                 run.rate(),
-                run.p50(),
-                run.p99(),
+                latencies,
+                1_000 * run.cpuPerOperation(),
                 100 * run.mean("jit_share"),
                 run.warmup().map(LoadReport::describeWarmup).orElse("none"));
     }

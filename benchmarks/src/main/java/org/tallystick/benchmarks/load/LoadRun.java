@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * One scenario on one commit, as the responses of its {@link LoadDriver}.
  *
- * @param commit the {@linkplain CommitBuild#name name} of the commit
+ * @param commit the {@linkplain CommitBuild#name name} of the commit, or {@link EtcdInstallation#NAME}
  * @param warmup empty for a scenario without one
  */
 record LoadRun(
@@ -37,7 +37,12 @@ record LoadRun(
         return rounds.get(round).get("per_s").asDouble();
     }
 
-    /** The median latency of the writes of all rounds, in milliseconds. */
+    /** The CPU time of all the system's processes for one operation, in milliseconds. */
+    double cpuPerOperation() {
+        return mean("cpu_ms_per_op");
+    }
+
+    /** The median latency of the operations of all rounds, in milliseconds. */
     double p50() {
         return summary.get("p50_ms").asDouble();
     }

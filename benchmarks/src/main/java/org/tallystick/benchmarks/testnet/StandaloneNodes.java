@@ -34,12 +34,7 @@ import org.tallystick.node.NodeSettings;
 public final class StandaloneNodes implements AutoCloseable {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
     private static final int REQUEST_TIMEOUT_MILLIS = 30_000;
-    private static final int STOP_TIMEOUT_SECONDS = 30;
     private static final int POLL_MILLIS = 50;
-
-    /** Replaces the shell with a program, which gets SIGTERM when the input closes. So a node never outlives this JVM. */
-    private static final String STOP_ON_END_OF_INPUT =
-            "exec 3<&0; (read -r line <&3; kill $$) >/dev/null 2>&1 & exec \"$@\" </dev/null 3<&-";
 
     private static final Map<String, Counter> METRICS = Map.of(
             "tallystick_block_height", Counter.BLOCKS,
@@ -115,15 +110,7 @@ public final class StandaloneNodes implements AutoCloseable {
      */
     public void start(Map<String, String> environment) throws IOException, InterruptedException {
         for (int node = 0; node < size; node++) {
-            ProcessBuilder command = new ProcessBuilder(
-                            "sh",
-                            "-c",
-                            STOP_ON_END_OF_INPUT,
-                            "sh",
-                            cli.toString(),
-                            "-d",
-                            home(node).toString(),
-                            "run")
+            ProcessBuilder command = ChildProcesses.command(command(node, "run").command())
                     .redirectErrorStream(true)
                     .redirectOutput(log(node).toFile());
             command.environment().putAll(environment);
@@ -230,14 +217,6 @@ public final class StandaloneNodes implements AutoCloseable {
     /** Stops the nodes, and waits for them to exit. */
     @Override
     public void close() {
-        processes.forEach(Process::destroy);
-        for (Process process : processes) {
-            process.onExit()
-                    .completeOnTimeout(process, STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                    .join()
-                    .destroyForcibly()
-                    .onExit()
-                    .join();
-        }
+        ChildProcesses.stop(processes);
     }
 }

@@ -32,7 +32,7 @@ class CommitBuildTest {
         List<String> flags = List.of("-XX:TieredStopAtLevel=1");
 
         try (DriverProcess driver = new DriverProcess(
-                DriverProcess.LOCAL, other, flags, directory.resolve("ledger"), LoadScenario.LOG.system(other))) {
+                DriverProcess.LOCAL, other, flags, directory.resolve("ledger"), LoadScenario.LOG.system(other, 0))) {
             driver.receive();
             driver.ask("fill 10 20");
             JsonNode summary = driver.ask("finish");

@@ -1,7 +1,6 @@
 package org.tallystick.benchmarks.load.driver;
 
 import java.nio.file.Path;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.Tallystick;
@@ -10,19 +9,32 @@ import org.tallystick.contract.store.KeyValue;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.StoreRecords;
 
-/** Puts new keys into a key-value store. Consecutive keys are far apart in the store's order. */
-final class KeyValueTarget implements LoadTarget {
-    private final Tallystick ledger;
-    private final KeyValueStore store;
+/** Puts new keys into a key-value store, and gets them. */
+final class KeyValueTarget implements ReadableTarget {
+    static final String NAME = "load";
 
-    KeyValueTarget(Path directory) {
-        ledger = Tallystick.open(directory);
-        store = ledger.keyValueStore("load");
+    private final KeyValueStore store;
+    private final Runnable closer;
+
+    KeyValueTarget(KeyValueStore store, Runnable closer) {
+        this.store = store;
+        this.closer = closer;
+    }
+
+    static KeyValueTarget embedded(Path directory) {
+        Tallystick ledger = Tallystick.open(directory);
+        return new KeyValueTarget(ledger.keyValueStore(NAME), ledger::close);
     }
 
     @Override
     public CompletableFuture<?> write(long number) {
-        return store.put(HexFormat.of().toHexDigits(Long.reverse(number)), RandomText.of(number));
+        return store.put(StoreKeys.of(number), RandomText.of(number));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> matches(long number) {
+        return store.get(StoreKeys.of(number))
+                .thenApply(found -> found.isPresent() && found.get().text().equals(RandomText.of(number)));
     }
 
     @Override
@@ -31,7 +43,7 @@ final class KeyValueTarget implements LoadTarget {
         KeyValueContract.Page page = store.list("", StoreRecords.MAX_PAGE_SIZE).join();
         while (true) {
             for (KeyValue entry : page.entries()) {
-                readBack.check(Long.reverse(HexFormat.fromHexDigitsToLong(entry.key())), entry.text());
+                readBack.check(StoreKeys.numberOf(entry.key()), entry.text());
             }
             if (page.next().isEmpty()) {
                 return readBack.problems(writes);
@@ -42,6 +54,6 @@ final class KeyValueTarget implements LoadTarget {
 
     @Override
     public void close() {
-        ledger.close();
+        closer.run();
     }
 }

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
@@ -23,13 +24,14 @@ import org.tallystick.benchmarks.fixture.ProcessUsage;
 
 /**
  * Opens a system under load, and executes one request for each line of standard input. Each response is a line of JSON, and a
- * first, empty one reports that the system is ready. Exits at the end of the input, or when a write fails.
+ * first, empty one reports that the system is ready. Exits at the end of the input, or when an operation fails.
  *
  * <ul>
  *   <li>{@code watch PID...} counts the CPU time of further processes, besides this one and its descendants.
- *   <li>{@code warm IN_FLIGHT MILLIS} writes until the JIT compilers have settled, or for at most that time.
+ *   <li>{@code preload COUNT} writes that many values. All later operations are random reads of them, instead of writes.
+ *   <li>{@code warm IN_FLIGHT MILLIS} runs until the JIT compilers have settled, or for at most that time.
  *   <li>{@code measure IN_FLIGHT MILLIS} measures for that time.
- *   <li>{@code fill IN_FLIGHT COUNT} measures a number of writes.
+ *   <li>{@code fill IN_FLIGHT COUNT} measures a number of operations.
  *   <li>{@code finish} reads every write back, closes the system, and summarises all measurements.
  * </ul>
  */
@@ -43,6 +45,7 @@ public final class LoadDriver {
     /** A measurement starts after a fifth of its duration, so that the pipeline is full. */
     private static final int LEAD_IN_DIVISOR = 5;
 
+    private static final int PRELOAD_IN_FLIGHT = 1_000;
     private static final Duration IDLE_INTERVAL = Duration.ofMillis(200);
     private static final double MAX_IDLE_CORES = 0.25;
     private static final int MAX_IDLE_INTERVALS = 25;
@@ -50,14 +53,17 @@ public final class LoadDriver {
 
     private final LoadTarget target;
     private final Path directory;
-    private final WriteLoop loop;
+    private final OperationLoop writes;
     private final List<ProcessHandle> processes = new ArrayList<>(List.of(ProcessHandle.current()));
     private final Histogram allLatencies = newHistogram();
+    private Optional<RandomReads> reads = Optional.empty();
+    private OperationLoop loop;
 
     private LoadDriver(LoadTarget target, Path directory) {
         this.target = target;
         this.directory = directory;
-        this.loop = new WriteLoop(target);
+        this.writes = OperationLoop.writing(target);
+        this.loop = writes;
     }
 
     /** Takes a directory for the system's files, the kind of system, and its arguments. */
@@ -87,7 +93,8 @@ public final class LoadDriver {
             case "member" ->
                 new LogTarget(List.of(ClusterMember.open(
                         directory, Integer.parseInt(arguments.get(0)), arguments.subList(1, arguments.size()))));
-            case "kv" -> new KeyValueTarget(directory);
+            case "kv" -> KeyValueTarget.embedded(directory);
+            case "watched" -> new WatchedTarget(directory, Integer.parseInt(arguments.get(0)));
             case "contract" -> new ContractTarget(directory);
             case "remote" ->
                 new RemoteTarget(
@@ -95,6 +102,14 @@ public final class LoadDriver {
                         Path.of(arguments.get(0)),
                         Integer.parseInt(arguments.get(1)),
                         Integer.parseInt(arguments.get(2)));
+            case "trusting-client", "verifying-client" ->
+                new RemoteStoreTarget(
+                        directory,
+                        Path.of(arguments.get(0)),
+                        Integer.parseInt(arguments.get(1)),
+                        kind.equals("trusting-client"));
+            case "etcd" -> new EtcdTarget(directory, Path.of(arguments.get(0)));
+            case "open" -> new OpenTarget(directory);
             case "sqlite" -> new SqliteTarget(directory, Integer.parseInt(arguments.get(0)));
             default -> throw new IllegalArgumentException("unknown kind of system: " + kind);
         };
@@ -105,6 +120,7 @@ public final class LoadDriver {
         long[] numbers = Stream.of(words).skip(1).mapToLong(Long::parseLong).toArray();
         return switch (words[0]) {
             case "watch" -> watch(numbers);
+            case "preload" -> preload(numbers[0]);
             case "warm" -> warmUp((int) numbers[0], Duration.ofMillis(numbers[1]));
             case "measure" -> measure((int) numbers[0], Duration.ofMillis(numbers[1]));
             case "fill" -> fill((int) numbers[0], numbers[1]);
@@ -118,6 +134,19 @@ public final class LoadDriver {
         return Map.of();
     }
 
+    private Map<String, Object> preload(long count) throws InterruptedException {
+        if (!(target instanceof ReadableTarget readable)) {
+            throw new IllegalArgumentException("this kind of system has no single reads");
+        }
+        writes.open(PRELOAD_IN_FLIGHT);
+        writes.run(count, newHistogram());
+        writes.drain();
+        reads = Optional.of(new RandomReads(readable, writes.acknowledged()));
+        loop = OperationLoop.reading(reads.get());
+        awaitIdle();
+        return Map.of();
+    }
+
     private Map<String, Object> warmUp(int inFlight, Duration limit) throws InterruptedException {
         long start = System.nanoTime();
         Histogram ignored = newHistogram();
@@ -127,7 +156,7 @@ public final class LoadDriver {
                 quietIntervals < SETTLED_INTERVALS && left.toMillis() > 0;
                 left = left.minus(WARMUP_INTERVAL)) {
             CpuUsage before = CpuUsage.of(processes);
-            loop.writeFor(left.compareTo(WARMUP_INTERVAL) < 0 ? left : WARMUP_INTERVAL, ignored);
+            loop.runFor(left.compareTo(WARMUP_INTERVAL) < 0 ? left : WARMUP_INTERVAL, ignored);
             boolean isQuiet = CpuUsage.of(processes).compilerShareSince(before) <= MAX_COMPILER_SHARE;
             quietIntervals = isQuiet ? quietIntervals + 1 : 0;
         }
@@ -138,20 +167,23 @@ public final class LoadDriver {
         return fields;
     }
 
-    /** The rate counts the writes that end in the period. The latencies are of those that start in it, however late they end. */
+    /**
+     * The rate counts the operations that end in the period. The latencies are of those that start in it, however late they end.
+     * The CPU time runs from idle to idle, so it includes work that lags behind the operations.
+     */
     private Map<String, Object> measure(int inFlight, Duration duration) throws InterruptedException {
         Histogram latencies = newHistogram();
-        loop.open(inFlight);
-        loop.writeFor(duration.dividedBy(LEAD_IN_DIVISOR), newHistogram());
         CpuUsage before = CpuUsage.of(processes);
+        long first = loop.acknowledged();
+        loop.open(inFlight);
+        loop.runFor(duration.dividedBy(LEAD_IN_DIVISOR), newHistogram());
         long start = System.nanoTime();
         long earlier = loop.acknowledged();
-        loop.writeFor(duration, latencies);
+        loop.runFor(duration, latencies);
         double rate = (loop.acknowledged() - earlier) / secondsSince(start);
         loop.drain();
-        Map<String, Object> fields = record(rate, latencies, before);
         awaitIdle();
-        return fields;
+        return record(rate, latencies, before, loop.acknowledged() - first);
     }
 
     private Map<String, Object> fill(int inFlight, long count) throws InterruptedException {
@@ -159,22 +191,22 @@ public final class LoadDriver {
         CpuUsage before = CpuUsage.of(processes);
         long start = System.nanoTime();
         loop.open(inFlight);
-        loop.write(count, latencies);
+        loop.run(count, latencies);
         loop.drain();
-        return record(count / secondsSince(start), latencies, before);
+        return record(count / secondsSince(start), latencies, before, count);
     }
 
-    private Map<String, Object> record(double rate, Histogram latencies, CpuUsage before) {
+    private Map<String, Object> record(double rate, Histogram latencies, CpuUsage before, long operations) {
         allLatencies.add(latencies);
         Map<String, Object> fields = percentiles(latencies);
         fields.put("per_s", rate);
         CpuUsage after = CpuUsage.of(processes);
         fields.put("jit_share", after.compilerShareSince(before));
-        fields.put("cpu_ms_per_write", (after.total() - before.total()) / 1e6 / Math.max(1, latencies.getTotalCount()));
+        fields.put("cpu_ms_per_op", (after.total() - before.total()) / 1e6 / Math.max(1, operations));
         return fields;
     }
 
-    /** Lets compaction and lagging nodes finish, so that they do not slow down the other commit's measurement. */
+    /** Lets compaction and lagging nodes finish, so that they do not slow down the next driver's measurement. */
     private void awaitIdle() throws InterruptedException {
         for (int i = 0; i < MAX_IDLE_INTERVALS; i++) {
             long before = CpuUsage.of(processes).total();
@@ -189,10 +221,12 @@ public final class LoadDriver {
         Map<String, Object> fields = percentiles(allLatencies);
         long start = System.nanoTime();
         try (target) {
-            fields.put("problems", target.readBack(loop.acknowledged()));
+            List<String> problems = new ArrayList<>(target.readBack(writes.acknowledged()));
+            reads.map(RandomReads::problems).ifPresent(problems::addAll);
+            fields.put("problems", problems);
             fields.put("read_back_s", secondsSince(start));
         }
-        fields.put("writes", loop.acknowledged());
+        fields.put("writes", writes.acknowledged());
         fields.put("reordered", target.reordered());
         fields.put("disk_bytes", ProcessUsage.directoryBytes(directory));
         return fields;

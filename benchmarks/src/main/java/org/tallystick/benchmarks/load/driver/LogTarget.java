@@ -17,7 +17,7 @@ import org.tallystick.contract.store.LogEntry;
 import org.tallystick.contract.store.StoreRecords;
 
 /** Appends to a log through the first of some nodes, and reads it back from the last. Closes the nodes. */
-final class LogTarget implements LoadTarget {
+final class LogTarget implements ReadableTarget {
     private static final String NAME = "load";
     private static final int CATCH_UP_SECONDS = 120;
 
@@ -56,6 +56,13 @@ final class LogTarget implements LoadTarget {
                 displaced.put(index, number);
             }
         });
+    }
+
+    @Override
+    public CompletableFuture<Boolean> matches(long index) {
+        String expected = RandomText.of(displaced.getOrDefault(index, index));
+        return log.get(index)
+                .thenApply(found -> found.isPresent() && found.get().text().equals(expected));
     }
 
     @Override

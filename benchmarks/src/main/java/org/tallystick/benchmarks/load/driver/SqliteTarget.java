@@ -13,9 +13,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** The unsigned baseline: inserts rows into SQLite, with a write-ahead log that is synced at every commit. */
-final class SqliteTarget implements LoadTarget {
+final class SqliteTarget implements ReadableTarget {
     private final Connection connection;
     private final PreparedStatement insert;
+    private final PreparedStatement select;
     private final int rowsPerCommit;
     private CompletableFuture<Void> commit = new CompletableFuture<>();
     private int rows;
@@ -31,6 +32,7 @@ final class SqliteTarget implements LoadTarget {
         }
         connection.setAutoCommit(false);
         insert = connection.prepareStatement("INSERT INTO log VALUES (?, ?)");
+        select = connection.prepareStatement("SELECT content FROM log WHERE number = ?");
     }
 
     @Override
@@ -60,6 +62,20 @@ final class SqliteTarget implements LoadTarget {
         commit.complete(null);
         commit = new CompletableFuture<>();
         rows = 0;
+    }
+
+    /** All reads share one transaction, which is SQLite's fastest way to read. */
+    @Override
+    public CompletableFuture<Boolean> matches(long number) {
+        try {
+            select.setLong(1, number);
+            try (ResultSet row = select.executeQuery()) {
+                return CompletableFuture.completedFuture(
+                        row.next() && RandomText.of(number).equals(row.getString(1)));
+            }
+        } catch (SQLException e) {
+            throw new IllegalStateException("cannot read a row", e);
+        }
     }
 
     @Override

@@ -20,17 +20,17 @@ class LoadTargetsTest {
     @TempDir
     private Path directory;
 
-    private static WriteLoop write(LoadTarget target, int inFlight, int count) throws InterruptedException {
-        WriteLoop loop = new WriteLoop(target);
+    private static OperationLoop write(LoadTarget target, int inFlight, int count) throws InterruptedException {
+        OperationLoop loop = OperationLoop.writing(target);
         loop.open(inFlight);
-        loop.write(count, new ConcurrentHistogram(3));
+        loop.run(count, new ConcurrentHistogram(3));
         loop.drain();
         return loop;
     }
 
     @Tag("slow")
     @ParameterizedTest
-    @ValueSource(strings = {"log", "kv", "contract", "sqlite"})
+    @ValueSource(strings = {"log", "kv", "watched", "contract", "sqlite"})
     void everyWriteIsReadBackAndAMissingOneIsReported(String kind) throws Exception {
         int count = StoreRecords.MAX_PAGE_SIZE + 10;
         try (LoadTarget target = LoadDriver.open(directory, kind, List.of("100"))) {
@@ -41,12 +41,34 @@ class LoadTargetsTest {
     }
 
     @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(strings = {"log", "kv", "sqlite"})
+    void randomReadsReportAMissingValue(String kind) throws Exception {
+        try (ReadableTarget target = (ReadableTarget) LoadDriver.open(directory, kind, List.of("10"))) {
+            write(target, 10, 10);
+
+            assertThat(problemsOfReads(target, 10)).isEmpty();
+            assertThat(problemsOfReads(target, 20)).singleElement().asString().endsWith("a wrong value or none");
+        }
+    }
+
+    private static List<String> problemsOfReads(ReadableTarget target, int values) throws InterruptedException {
+        RandomReads reads = new RandomReads(target, values);
+        OperationLoop loop = OperationLoop.reading(reads);
+        loop.open(5);
+        loop.run(50, new ConcurrentHistogram(3));
+        loop.drain();
+        return reads.problems();
+    }
+
+    @Tag("slow")
     @Test
     void appendsAtAnotherIndexAreCounted() {
         try (LogTarget target = new LogTarget(List.of(Tallystick.open(directory)))) {
             target.write(1).join();
             target.write(0).join();
             assertThat(target.reordered()).isEqualTo(2);
+            assertThat(target.matches(0).join()).isTrue();
             assertThat(target.readBack(2)).isEmpty();
         }
     }
