@@ -148,17 +148,31 @@ public final class CanonicalReader {
 
     /** Reads a zero-terminated string of at most {@code max} bytes of well-formed UTF-8. */
     public String string(String what, int max) throws MalformedException {
+        int start = position;
+        skipString(what, max);
+        return text(what, source.view(start, position - 1 - start));
+    }
+
+    /** Skips what {@link #string} reads, without checking that it is UTF-8. */
+    public void skipString(String what, int max) throws MalformedException {
+        int limit = (int) Math.min(max + 1L, remaining());
         int length = 0;
-        while (length <= max && length < remaining() && source.get(position + length) != 0) {
+        while (length <= limit - Long.BYTES && !hasZeroByte(source.littleEndianAt(position + length))) {
+            length += Long.BYTES;
+        }
+        while (length < limit && source.get(position + length) != 0) {
             length++;
         }
         if (length > max || length == remaining()) {
             throw new MalformedException(
                     label(what) + (length > max ? " has more than " + max + " bytes" : " has no zero byte at its end"));
         }
-        String text = text(what, source.view(position, length));
         position += length + 1;
-        return text;
+    }
+
+    /** Subtracting 1 sets a byte's highest bit, where it was clear, only if that byte or a lower one is zero. */
+    private static boolean hasZeroByte(long word) {
+        return ((word - 0x0101_0101_0101_0101L) & ~word & 0x8080_8080_8080_8080L) != 0;
     }
 
     /** Consumes the expected bytes if they come next. */

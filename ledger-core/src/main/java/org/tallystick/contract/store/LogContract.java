@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
@@ -23,6 +24,7 @@ import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.store.StoreRecords.Name;
 import org.tallystick.contract.store.StoreRecords.Writer;
+import org.tallystick.internal.common.contract.QueryContext;
 import org.tallystick.internal.common.contract.SystemContext;
 import org.tallystick.internal.common.merkle.MerkleProofs;
 import org.tallystick.internal.common.merkle.SaltedLeaves;
@@ -467,22 +469,26 @@ public final class LogContract extends RecordContract {
         return entries.get(state, new Position(log, segment.index())).orElseThrow();
     }
 
-    /**
-     * Returns the number of the segment with an entry that exists, by binary search. Since every segment has an entry, the
-     * initial range is small near the end of the log, and is a single segment if no entries were batched.
-     */
-    private long findSegment(StateReader state, String log, Size size, long index) {
-        long low = Math.max(0, size.segments() - (size.entries() - index));
-        long high = Math.min(index, size.segments() - 1);
-        while (low < high) {
-            long middle = (low + high + 1) >>> 1;
-            if (segment(state, log, middle).index() <= index) {
-                low = middle;
-            } else {
-                high = middle - 1;
-            }
+    private static boolean isResultOnly(StateReader state) {
+        return state instanceof QueryContext query && query.isResultOnly();
+    }
+
+    private SegmentSearch.Found findSegment(StateReader state, String log, Size size, long index) {
+        LongFunction<Segment> byNumber = number -> segment(state, log, number);
+        return isResultOnly(state)
+                ? SegmentSearch.interpolate(size, index, byNumber)
+                : SegmentSearch.bisect(size, index, byNumber);
+    }
+
+    /** Returns up to {@code limit} contents of a segment, from an index in the log. */
+    private List<Content> contentsOf(StateReader state, String log, Segment segment, long index, int limit) {
+        int from = (int) (index - segment.index());
+        int to = Math.min(segment.count(), from + limit);
+        if (!isResultOnly(state)) {
+            return entriesOf(state, log, segment).contents().subList(from, to);
         }
-        return low;
+        Bytes key = entries.stateKey(new Position(log, segment.index()));
+        return StoredEntries.decode(state.get(key).orElseThrow(), from, to);
     }
 
     private Optional<EntryPath> pathTo(PathTo query, StateReader state) {
@@ -490,26 +496,29 @@ public final class LogContract extends RecordContract {
         if (query.index() >= size.entries()) {
             return Optional.empty();
         }
-        long number = findSegment(state, query.log(), size, query.index());
-        Segment segment = segment(state, query.log(), number);
+        SegmentSearch.Found found = findSegment(state, query.log(), size, query.index());
+        Segment segment = found.segment();
         Entries stored = entriesOf(state, query.log(), segment);
         SegmentTree tree = new SegmentTree(segment.index(), stored);
         Content content = stored.contents().get((int) (query.index() - segment.index()));
-        return Optional.of(new EntryPath(number, content, tree.salt(query.index()), tree.path(query.index())));
+        return Optional.of(new EntryPath(found.number(), content, tree.salt(query.index()), tree.path(query.index())));
     }
 
     private Page read(Read query, StateReader state) {
         String log = query.log();
         Size size = sizeOf(state, log);
+        if (query.from() >= size.entries()) {
+            return new Page(List.of(), Optional.empty());
+        }
         List<LogEntry> page = new ArrayList<>();
         long next = query.from();
-        long number = next < size.entries() ? findSegment(state, log, size, next) : size.segments();
+        SegmentSearch.Found first = findSegment(state, log, size, next);
         int bytes = 0;
-        for (; number < size.segments() && !isFull(query, page, bytes); number++) {
-            Segment segment = segment(state, log, number);
-            List<Content> contents = entriesOf(state, log, segment).contents();
-            for (; next < segment.index() + segment.count() && !isFull(query, page, bytes); next++) {
-                Content content = contents.get((int) (next - segment.index()));
+        for (long number = first.number(); number < size.segments() && !isFull(query, page, bytes); number++) {
+            Segment segment = number == first.number() ? first.segment() : segment(state, log, number);
+            List<Content> contents = contentsOf(state, log, segment, next, query.limit() - page.size());
+            for (int i = 0; i < contents.size() && !isFull(query, page, bytes); i++, next++) {
+                Content content = contents.get(i);
                 page.add(new LogEntry(log, next, content, segment.sender(), segment.time(), segment.transaction()));
                 bytes += content.size();
             }

@@ -278,7 +278,7 @@ sealed class ContractCallContext implements DecisionContext, BridgeContext permi
 
     @Override
     public ContractStateReader readOnlyStateOf(ContractId of) {
-        return new ContractStateReader(contracts, of, this::read, meter, 0, Optional.empty(), this::requireNoReentry);
+        return new ContractStateReader(contracts, of, this::read, meter, 0, Optional.empty(), this::requireNoReentry, false);
     }
 
     @Override

@@ -19,6 +19,7 @@ import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
 import org.tallystick.internal.common.contract.DueQuery;
+import org.tallystick.internal.common.contract.QueryContext;
 import org.tallystick.internal.common.text.CallLimit;
 import org.tallystick.internal.common.text.PosixTimeZone;
 import org.tallystick.internal.execution.state.HashedKey;
@@ -44,8 +45,9 @@ public record ContractStateReader(
         ResourceMeter meter,
         int depth,
         Optional<AccountId> reader,
-        ReentryGuard guard)
-        implements StateReader {
+        ReentryGuard guard,
+        boolean isResultOnly)
+        implements StateReader, QueryContext {
     /** Knows the contracts whose calls are in progress. */
     public interface ReentryGuard {
         /** For a query outside any call. */
@@ -72,12 +74,17 @@ public record ContractStateReader(
             Function<HashedKey, Bytes> state,
             ResourceMeter meter,
             int depth) {
-        this(contracts, contract, state, meter, depth, Optional.empty(), ReentryGuard.NONE);
+        this(contracts, contract, state, meter, depth, Optional.empty(), ReentryGuard.NONE, false);
     }
 
     /** Returns a copy that queries on behalf of the given gateway reader, if any. */
     public ContractStateReader withReader(Optional<AccountId> account) {
-        return new ContractStateReader(contracts, contract, state, meter, depth, account, guard);
+        return new ContractStateReader(contracts, contract, state, meter, depth, account, guard, isResultOnly);
+    }
+
+    /** Returns a reader for a query that is neither paid for nor proven. */
+    public ContractStateReader forResultOnly() {
+        return new ContractStateReader(contracts, contract, state, meter, depth, reader, guard, true);
     }
 
     @Override
@@ -105,7 +112,8 @@ public record ContractStateReader(
         return ContractSet.timed(
                 other,
                 () -> other.answer(
-                        query, new ContractStateReader(contracts, other.id(), state, meter, depth + 1, reader, guard)));
+                        query,
+                        new ContractStateReader(contracts, other.id(), state, meter, depth + 1, reader, guard, false)));
     }
 
     @Override

@@ -256,7 +256,7 @@ public final class ProofGenerator {
         Contract<?> contract = contracts
                 .find(wanted.contract())
                 .orElseThrow(() -> new LedgerException("the ledger lists no contract " + wanted.contract()));
-        QueryRunner runner = new QueryRunner(contracts, view.head(), asReader);
+        QueryRunner runner = new QueryRunner(contracts, view.head(), asReader, /* isProven= */ true);
         Iterator<Bytes> candidates =
                 ProvablePages.candidates(contract, wanted.query()).iterator();
         Set<HashedKey> keys = new LinkedHashSet<>();

@@ -20,8 +20,12 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Parameters;
 
-/** Runs queries with the contracts and prices that follow a block. Blocks on disk I/O and on contract code. */
-public record QueryRunner(ContractSet contracts, BlockState head, Optional<AccountId> reader) {
+/**
+ * Runs queries with the contracts and prices that follow a block. Blocks on disk I/O and on contract code.
+ *
+ * @param isProven whether the reads go into a proof
+ */
+public record QueryRunner(ContractSet contracts, BlockState head, Optional<AccountId> reader, boolean isProven) {
     private static final String OUT_OF_RESOURCES = "out-of-resources";
 
     /** Whether the node has stopped a query, rather than the contract. */
@@ -39,7 +43,8 @@ public record QueryRunner(ContractSet contracts, BlockState head, Optional<Accou
                             + (ReleaseRules.isBuiltIn(id.name()) ? "" : ", or this node lacks its version"));
         }
         Parameters parameters = head.epochInfo().config().parameters();
-        StateReader nodeReads = new ContractStateReader(contracts, id, state::get).withReader(reader);
+        ContractStateReader exact = new ContractStateReader(contracts, id, state::get).withReader(reader);
+        StateReader nodeReads = isProven ? exact : exact.forResultOnly();
         try {
             return new QueryResult.Answer(contracts.query(contract, request, nodeReads, parameters), at);
         } catch (ContractRevert e) {

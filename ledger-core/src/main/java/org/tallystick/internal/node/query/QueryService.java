@@ -233,7 +233,8 @@ public final class QueryService {
     /** Runs a query with the contracts and prices that follow {@code head}. */
     private QueryResult runQuery(
             BlockState head, Optional<AccountId> reader, ContractId id, Bytes request, StateReads state, BlockRef at) {
-        return new QueryRunner(contracts.reading(head), head, reader).run(id, request, state, at);
+        return new QueryRunner(contracts.reading(head), head, reader, /* isProven= */ false)
+                .run(id, request, state, at);
     }
 
     private <T> T asOf(
