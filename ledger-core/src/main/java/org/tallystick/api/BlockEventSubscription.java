@@ -1,13 +1,14 @@
 package org.tallystick.api;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
-import org.tallystick.model.ContractEvent;
+import org.tallystick.internal.common.contract.EventSelector;
 import org.tallystick.model.ContractId;
-import org.tallystick.model.Receipt;
+import org.tallystick.model.Hash;
 import org.tallystick.support.internal.ListenerExecutor;
 
 /** Extracts the events of one type from a subscription to an embedded ledger's blocks. */
@@ -26,26 +27,45 @@ final class BlockEventSubscription<E extends Event> implements EventSubscription
         this.type = type;
         this.listener = listener;
         this.position = from;
-        this.blocks = ledger.chain().subscribe(from, this::onBlock); // last, since it starts the delivery
+        this.blocks = ledger.chain().subscribe(from, new Selector()); // last, since it starts the delivery
     }
 
-    private void onBlock(FinalBlock block) {
-        int index = 0;
-        for (Receipt receipt : block.receipts()) {
-            for (ContractEvent event : receipt.events()) {
-                ChainCursor at = new ChainCursor(block.height(), index++, Optional.of(block.hash()));
+    private final class Selector implements BlockListener, EventSelector {
+        @Override
+        public ContractId contract() {
+            return contract;
+        }
+
+        @Override
+        public String eventName() {
+            return type.getSimpleName();
+        }
+
+        @Override
+        public Consumer<?> consumer() {
+            return listener;
+        }
+
+        @Override
+        public void onBlock(FinalBlock block) {
+            onEvents(block.height(), block.hash(), IndexedEvent.allOf(block.receipts(), contract, eventName()));
+        }
+
+        @Override
+        public void onEvents(long height, Hash hash, List<IndexedEvent> events) {
+            for (IndexedEvent indexed : events) {
+                ChainCursor at = new ChainCursor(height, indexed.index(), Optional.of(hash));
                 if (isClosed) {
                     return;
-                } else if (event.contract().equals(contract)
-                        && event.name().equals(type.getSimpleName())
-                        && !at.isBefore(position)) {
+                } else if (!at.isBefore(position)) {
                     ContractCodec codec = state.codec(type); // each time, as a release may have added the name
-                    listener.accept(new FinalEvent<>(type.cast(CallOutcome.read(codec, event)), at, receipt));
+                    E event = type.cast(CallOutcome.read(codec, indexed.event()));
+                    listener.accept(new FinalEvent<>(event, at, indexed.receipt()));
                     position = at.next();
                 }
             }
+            position = ChainCursor.after(height, hash);
         }
-        position = ChainCursor.after(block.height(), block.hash());
     }
 
     @Override

@@ -1,9 +1,13 @@
 package org.tallystick.internal.node;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -17,8 +21,11 @@ import org.tallystick.api.FinalBlock;
 import org.tallystick.api.HistoryMismatchException;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.Subscription;
+import org.tallystick.internal.common.contract.EventSelector;
+import org.tallystick.internal.common.contract.EventSelector.IndexedEvent;
 import org.tallystick.internal.common.runtime.Requester;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.node.BlockEventIndex.Selection;
 import org.tallystick.internal.node.chain.FinalChain;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
@@ -26,7 +33,10 @@ import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.support.ThrottledLogger;
 import org.tallystick.support.internal.ListenerExecutor;
 
-/** Delivers final blocks from the current node to subscriptions, each of which progresses independently. */
+/**
+ * Delivers final blocks from the current node to subscriptions, each of which progresses independently. Subscriptions at the same
+ * position share the read of a block and the index of its events, and those that need none of them pass it without a task.
+ */
 final class BlockSubscriptions {
     private static final ThrottledLogger LOG = ThrottledLogger.of(BlockSubscriptions.class);
     private static final Duration RETRY_DELAY = Duration.ofMillis(500);
@@ -40,6 +50,9 @@ final class BlockSubscriptions {
     private final NodeRuntime runtime;
     private final Executor callbacks;
     private final List<Feed> feeds = new CopyOnWriteArrayList<>();
+
+    /** The reads that at least one feed waits for, by the cursor of those feeds. Guarded by itself. */
+    private final Map<ChainCursor, SharedRead> reads = new LinkedHashMap<>();
 
     /** Unclosed subscriptions that ended at a lost block or by their listener's failure, each with its warning. */
     private final Map<Feed, String> failures = new ConcurrentHashMap<>();
@@ -61,7 +74,7 @@ final class BlockSubscriptions {
         if (supervisor.isClosed()) {
             feed.terminate(new LedgerClosedException());
         }
-        feed.wake();
+        join(from, List.of(feed));
         return feed;
     }
 
@@ -82,59 +95,185 @@ final class BlockSubscriptions {
     }
 
     void wake() {
-        feeds.forEach(Feed::wake);
+        List<SharedRead> all;
+        synchronized (reads) {
+            all = List.copyOf(reads.values());
+        }
+        all.forEach(SharedRead::wake);
     }
 
     void close() {
         feeds.forEach(feed -> feed.terminate(new LedgerClosedException()));
     }
 
-    private final class Feed implements Subscription, ListenerExecutor {
-        private final BlockListener listener;
-        private final Executor caller = Requester.isApplication() ? Requester::runApplicationCode : Runnable::run;
-        private final CompletableFuture<Void> ended = new CompletableFuture<>();
-        private final AtomicInteger woken = new AtomicInteger(); // 0 while waiting for a new block
-        private volatile boolean terminated;
-        private volatile ChainCursor seen; // this and the next field are written by one thread at a time
-        private volatile int attempts;
+    /** Makes feeds wait for the block after their common cursor, together with those that already do. */
+    private void join(ChainCursor cursor, List<Feed> joining) {
+        SharedRead started;
+        synchronized (reads) {
+            boolean isNew = !reads.containsKey(cursor);
+            SharedRead read = reads.computeIfAbsent(cursor, SharedRead::new);
+            for (Feed feed : joining) {
+                if (!feed.terminated) {
+                    read.waiting.add(feed);
+                }
+            }
+            if (read.waiting.isEmpty()) {
+                reads.remove(cursor);
+                return;
+            }
+            started = isNew ? read : null;
+        }
+        if (started != null) {
+            started.wake();
+        }
+    }
 
-        Feed(ChainCursor from, BlockListener listener) {
-            this.seen = from;
-            this.listener = listener;
+    private void leave(Feed feed) {
+        synchronized (reads) {
+            SharedRead read = reads.get(feed.seen);
+            if (read != null && read.waiting.remove(feed) && read.waiting.isEmpty()) {
+                reads.remove(read.cursor);
+            }
+        }
+    }
+
+    /** Reads the block after a cursor once for all feeds that wait for it. It ends with that block, or when no feed is left. */
+    private final class SharedRead {
+        private final ChainCursor cursor;
+        private final Set<Feed> waiting = new LinkedHashSet<>(); // guarded by reads
+        private final AtomicInteger woken = new AtomicInteger(); // 0 while waiting for a new block
+        private volatile int attempts; // written by one thread at a time
+
+        SharedRead(ChainCursor cursor) {
+            this.cursor = cursor;
         }
 
         void wake() {
             if (woken.getAndIncrement() == 0) {
-                readNext();
+                read();
             }
         }
 
-        /** Reads the next block, or waits until there is one. */
-        private void readNext() {
+        /** Reads the block, or waits until there is one. */
+        private void read() {
             int wakeUps;
             do {
                 wakeUps = woken.get();
-                long next = seen.nextHeight();
+                long next = cursor.nextHeight();
                 NodeParts node = supervisor.node();
                 FinalChain chain = node.chain();
                 BlockState head = chain.head();
                 long available = node.repairer().nextAvailable(next);
-                if (terminated) {
+                if (hasEnded()) {
                     return;
                 } else if (next < available) {
-                    terminate(new BlocksPrunedException(next, available));
+                    end().forEach(feed -> feed.terminate(new BlocksPrunedException(next, available)));
                     return;
                 } else if (!chain.retains(next)) {
-                    runtime.schedule(RETRY_DELAY, this::readNext); // it is being backfilled
+                    runtime.schedule(RETRY_DELAY, this::read); // it is being backfilled
                     return;
-                } else if (seen.check(head.ref()) == ChainCursor.Status.DIVERGED) {
-                    failOnMismatch();
+                } else if (cursor.check(head.ref()) == ChainCursor.Status.DIVERGED) {
+                    end().forEach(Feed::failOnMismatch);
                     return;
                 } else if (next <= head.height()) {
-                    node.reads().submit(() -> node.block(next)).whenCompleteAsync(this::deliver, callbacks);
+                    node.reads().submit(() -> node.block(next)).whenCompleteAsync(this::onRead, callbacks);
                     return;
                 }
             } while (!woken.compareAndSet(wakeUps, 0));
+        }
+
+        private void onRead(Optional<FinalBlock> block, Throwable error) {
+            if (error != null) {
+                retryLater(error);
+            } else if (block.isEmpty()) {
+                retryLater(new LedgerException("block " + cursor.nextHeight() + " cannot be found"));
+            } else if (cursor.conflictsWith(block.get())) {
+                end().forEach(Feed::failOnMismatch);
+            } else {
+                distribute(block.get());
+            }
+        }
+
+        /** Runs no code of the application, so that a slow listener delays only itself. */
+        private void distribute(FinalBlock block) {
+            ChainCursor after = ChainCursor.after(block.height(), block.hash());
+            BlockEventIndex events = new BlockEventIndex(block);
+            List<Feed> quiet = new ArrayList<>();
+            for (Feed feed : end()) {
+                if (feed.offer(block, events, after)) {
+                    quiet.add(feed);
+                }
+            }
+            join(after, quiet);
+        }
+
+        /** Retries later, as a node whose store fails may be restarted. */
+        private void retryLater(Throwable error) {
+            int failed = supervisor.isRestartPending() ? 0 : attempts + 1;
+            attempts = failed;
+            if (failed == MAX_ATTEMPTS) {
+                end().forEach(feed -> feed.terminate(error));
+            } else if (!hasEnded()) {
+                LOG.debug("failed to read block {} for a subscription; retrying", cursor.nextHeight(), error);
+                runtime.schedule(RETRY_DELAY, this::read);
+            }
+        }
+
+        private boolean hasEnded() {
+            synchronized (reads) {
+                return waiting.isEmpty();
+            }
+        }
+
+        /** Returns the feeds that were waiting, which the caller must continue or terminate. */
+        private List<Feed> end() {
+            synchronized (reads) {
+                reads.remove(cursor, this);
+                List<Feed> all = new ArrayList<>(waiting);
+                waiting.clear();
+                return all;
+            }
+        }
+    }
+
+    private final class Feed implements Subscription, ListenerExecutor {
+        private final BlockListener listener;
+        private final Optional<Selection> selection; // present if the listener is an EventSelector
+        private final Executor caller = Requester.isApplication() ? Requester::runApplicationCode : Runnable::run;
+        private final CompletableFuture<Void> ended = new CompletableFuture<>();
+        private volatile boolean terminated;
+        private volatile ChainCursor seen; // written by one thread at a time, and never while it waits for a read
+
+        Feed(ChainCursor from, BlockListener listener) {
+            this.seen = from;
+            this.listener = listener;
+            this.selection =
+                    listener instanceof EventSelector selector ? Optional.of(Selection.of(selector)) : Optional.empty();
+        }
+
+        /** Returns true if the block has nothing for the listener. Otherwise the feed continues by itself once it has delivered it. */
+        boolean offer(FinalBlock block, BlockEventIndex events, ChainCursor after) {
+            if (!(listener instanceof EventSelector selector)) {
+                deliver(() -> listener.onBlock(block), after);
+                return false;
+            }
+            List<IndexedEvent> selected = events.select(selection.orElseThrow());
+            if (!selected.isEmpty()) {
+                deliver(() -> selector.onEvents(block.height(), block.hash(), selected), after);
+                return false;
+            }
+            selector.onEvents(block.height(), block.hash(), selected);
+            seen = after;
+            return true;
+        }
+
+        private void deliver(Runnable call, ChainCursor after) {
+            callbacks.execute(() -> {
+                if (!terminated && callListener(after.height(), call)) {
+                    seen = after;
+                    join(after, List.of(this));
+                }
+            });
         }
 
         private void failOnMismatch() {
@@ -151,27 +290,6 @@ final class BlockSubscriptions {
                 failures.remove(this);
             }
             terminate(reason);
-        }
-
-        private void deliver(Optional<FinalBlock> block, Throwable error) {
-            if (terminated) {
-                return;
-            }
-            if (error != null || block.isEmpty()) {
-                retryLater(
-                        error == null ? new LedgerException("block " + seen.nextHeight() + " cannot be found") : error);
-                return;
-            }
-            FinalBlock found = block.get();
-            if (seen.conflictsWith(found)) {
-                failOnMismatch();
-                return;
-            }
-            if (callListener(found.height(), () -> listener.onBlock(found))) {
-                seen = ChainCursor.after(found.height(), found.hash());
-                attempts = 0;
-                readNext();
-            }
         }
 
         @Override
@@ -194,18 +312,6 @@ final class BlockSubscriptions {
             }
         }
 
-        /** Retries later, as a node whose store fails may be restarted. */
-        private void retryLater(Throwable error) {
-            int failed = supervisor.isRestartPending() ? 0 : attempts + 1;
-            attempts = failed;
-            if (failed < MAX_ATTEMPTS) {
-                LOG.debug("failed to read block {} for a subscription; retrying", seen.nextHeight(), error);
-                runtime.schedule(RETRY_DELAY, this::readNext);
-            } else {
-                terminate(error);
-            }
-        }
-
         private void terminate(Throwable reason) {
             if (stop()) {
                 if (!(reason instanceof LedgerClosedException)) {
@@ -217,6 +323,7 @@ final class BlockSubscriptions {
 
         private boolean stop() {
             terminated = true;
+            leave(this);
             return feeds.remove(this);
         }
 

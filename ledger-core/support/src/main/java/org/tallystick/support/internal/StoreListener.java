@@ -3,7 +3,7 @@ package org.tallystick.support.internal;
 import java.util.function.Consumer;
 
 /**
- * A listener that ignores all events but those of one log or store. A remote client lets its gateway omit the others. That is
+ * A listener that ignores all events but those of one log or store. A node, or the gateway of a remote client, omits the others. That is
  * only an optimisation: the delegate must still filter.
  *
  * @param name of the log or store
