@@ -18,6 +18,7 @@ final class StoredEntries {
         CanonicalReader in = CanonicalReader.of(encoded);
         List<Content> contents = new ArrayList<>(to - from);
         try {
+            in.skipString("the name of the record", Content.MAX_BYTES);
             in.u16("the number of entries");
             for (int position = 0; position < from; position++) {
                 skip(in);

@@ -15,6 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -85,6 +86,29 @@ class StoresTest {
         assertThat(log.get(0).join().orElseThrow().text()).isEqualTo("{\"é\": 1}");
         assertThat(log.get(2).join()).isEmpty();
         assertThat(log.size().join()).isEqualTo(2);
+    }
+
+    @Test
+    void everyEntryOfMixedSegmentsIsReadAsItWasAppended() {
+        List<Content> contents = IntStream.range(0, 700)
+                .mapToObj(i -> i % 3 == 0
+                        ? Content.of(Bytes.wrap(new byte[i % 40]))
+                        : Content.of("é".repeat(i % 100 == 1 ? 9_000 : i % 23)))
+                .toList();
+        contents.stream()
+                .map(content -> content.text().map(log::append).orElseGet(() -> log.append(content.asBytes())))
+                .toList()
+                .forEach(CompletableFuture::join);
+
+        List<CompletableFuture<LogContract.Page>> pages =
+                IntStream.range(0, 700).mapToObj(i -> log.read(i, 3)).toList();
+
+        for (int i = 0; i < 700; i++) {
+            assertThat(log.get(i).join().orElseThrow().content()).isEqualTo(contents.get(i));
+            assertThat(pages.get(i).join().entries())
+                    .extracting(LogEntry::content)
+                    .isEqualTo(contents.subList(i, Math.min(i + 3, 700)));
+        }
     }
 
     @Test

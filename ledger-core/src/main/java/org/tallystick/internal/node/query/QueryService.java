@@ -1,6 +1,7 @@
 package org.tallystick.internal.node.query;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -26,6 +27,7 @@ import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.store.LogContract;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractResolver;
@@ -60,8 +62,13 @@ import org.tallystick.spi.storage.StorageException;
 public final class QueryService {
     private static final int MAX_WAITING = 10_000;
 
+    /** Bounds the processors that reads of logs can take from the node's own work. */
+    private static final int MAX_LOG_THREADS = 4;
+
     private final ReadQueue nodeReads;
     private final ReadQueue contractQueries; // contract code may block, even on another read from this service
+    private final List<ReadQueue> logQueries = new ArrayList<>(); // the queue of contract queries, and further ones
+    private final AtomicInteger logQueryCount = new AtomicInteger();
     private final FinalChain chain;
     private final ContractResolver contracts;
     private final Mempool mempool;
@@ -81,6 +88,11 @@ public final class QueryService {
             Runnable onCorruption) {
         this.nodeReads = new ReadQueue(runtime.serial("queries"), new AtomicInteger());
         this.contractQueries = new ReadQueue(runtime.callbacks("contract-queries"), new AtomicInteger());
+        logQueries.add(contractQueries);
+        while (logQueries.size() < Math.min(runtime.parallelism(), MAX_LOG_THREADS)) {
+            logQueries.add(
+                    new ReadQueue(runtime.serial("log-queries-" + logQueries.size()), contractQueries.waiting()));
+        }
         this.chain = chain;
         this.contracts = contracts;
         this.mempool = mempool;
@@ -145,7 +157,14 @@ public final class QueryService {
     }
 
     public CompletableFuture<QueryResult> query(Optional<AccountId> reader, ContractId id, Bytes request) {
-        return read(contractQueries, () -> queryHead(reader, id, request));
+        return read(queueFor(id), () -> queryHead(reader, id, request));
+    }
+
+    /** Reading an entry loads its whole segment, which takes longer than a change of threads. So a backlog is spread. */
+    private ReadQueue queueFor(ContractId id) {
+        return id.equals(LogContract.ID) && contractQueries.waiting().get() > 0
+                ? logQueries.get(Math.floorMod(logQueryCount.getAndIncrement(), logQueries.size()))
+                : contractQueries;
     }
 
     /** Runs a query on the caller's thread. Node threads may use this only for built-in contracts, which never block. */

@@ -135,6 +135,21 @@ class StateRowsTest {
                         StorageException.class, e -> assertThat(e.kind()).isEqualTo(StorageException.Kind.CORRUPT));
     }
 
+    @Test
+    void aSnapshotHasSmallAndLargeValuesAndReportsAMissingOne() {
+        put(key(1), value(2_000, 1));
+        put(key(2), value(10, 2));
+
+        assertThat(StateRows.readSnapshot(store, key(1))).isEqualTo(value(2_000, 1));
+        assertThat(StateRows.readSnapshot(store, key(2))).isEqualTo(value(10, 2));
+        assertThat(StateRows.readSnapshot(store, key(3))).isNull();
+        store.commit(
+                new WriteBatch().delete(ColumnFamily.LARGE_VALUES, key(1).hash().toArray()));
+        assertThatThrownBy(() -> StateRows.readSnapshot(store, key(1)))
+                .isInstanceOfSatisfying(
+                        StorageException.class, e -> assertThat(e.kind()).isEqualTo(StorageException.Kind.CORRUPT));
+    }
+
     /** Transactions are admitted, and so read, while blocks are written. */
     @Test
     void valueThatIsChangedBetweenItsRowAndItsRecordIsReadAsItIsThen() {
