@@ -1,12 +1,8 @@
 package org.tallystick.contract;
 
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.AnnotatedParameterizedType;
 import java.lang.reflect.AnnotatedType;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -22,7 +18,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -49,14 +44,6 @@ final class RecordClasses implements Binding {
     private static final int MAX_DEPTH = 8;
     private static final int MAX_LABEL_LENGTH = 500;
     private static final Pattern LANGUAGE = Pattern.compile("[a-z]{2}");
-
-    /** Codec cache, keyed by type and display name. Codecs for non-generic classes are identical across contracts. */
-    private static final ClassValue<Map<List<?>, ValueCodec<Object>>> CODECS = new ClassValue<>() {
-        @Override
-        protected Map<List<?>, ValueCodec<Object>> computeValue(Class<?> type) {
-            return new ConcurrentHashMap<>();
-        }
-    };
 
     private final Map<String, Class<?>> classes = new HashMap<>();
     private final Map<String, RecordType> records = new HashMap<>();
@@ -272,9 +259,10 @@ final class RecordClasses implements Binding {
     private List<RecordType.Field> fieldsOf(Class<?> type, Map<TypeVariable<?>, DeclaredType> variables, Use use) {
         List<RecordType.Field> fields = new ArrayList<>();
         StringJoiner problems = new StringJoiner("\n");
-        for (RecordComponent component : ReleasedFields.of(type)) {
+        for (ReflectedRecord.Field field : ReflectedRecord.of(type).fields()) {
+            RecordComponent component = field.component();
             try {
-                DeclaredType declared = new DeclaredType(component.getAnnotatedType(), variables);
+                DeclaredType declared = new DeclaredType(field.type(), variables);
                 fields.add(field(component, of(declared, use.in(component.getName()))));
             } catch (IllegalArgumentException e) {
                 if (use.depth() > 0) {
@@ -413,7 +401,7 @@ final class RecordClasses implements Binding {
         if (record.getTypeParameters().length > 0) {
             return make.get();
         }
-        Map<List<?>, ValueCodec<Object>> known = CODECS.get(record);
+        Map<List<?>, ValueCodec<Object>> known = ReflectedRecord.of(record).codecs();
         List<?> key = List.of(type, what);
         ValueCodec<Object> codec = known.get(key);
         if (codec == null) { // not computeIfAbsent, as records of the same class may be nested
@@ -428,33 +416,8 @@ final class RecordClasses implements Binding {
     }
 
     @Override
-    public MethodHandle constructor(RecordType type) {
-        Class<?> record = classes.get(type.name());
-        Class<?>[] parameters = record == Attachment.class
-                ? new Class<?>[] {Deposit.class}
-                : ReleasedFields.of(record).stream()
-                        .map(RecordComponent::getType)
-                        .toArray(Class<?>[]::new);
-        try {
-            Constructor<?> constructor = record.getDeclaredConstructor(parameters);
-            constructor.setAccessible(true);
-            return MethodHandles.lookup().unreflectConstructor(constructor);
-        } catch (ReflectiveOperationException | RuntimeException e) {
-            throw new IllegalArgumentException(record.getName() + " must be public, or its package open", e);
-        }
-    }
-
-    @Override
-    public MethodHandle accessor(RecordType type, int field) {
-        Class<?> record = classes.get(type.name());
-        try {
-            Method accessor =
-                    record == Attachment.class ? record.getMethod("deposit") : ReleasedFields.accessor(record, field);
-            accessor.setAccessible(true);
-            return MethodHandles.lookup().unreflect(accessor);
-        } catch (ReflectiveOperationException | RuntimeException e) {
-            throw new IllegalArgumentException(record.getName() + " must be public, or its package open", e);
-        }
+    public RecordAccess access(RecordType type) {
+        return ReflectedRecord.of(classes.get(type.name())).access();
     }
 
     @Override

@@ -19,11 +19,12 @@ final class ReleasedFields {
         return record == ValidatorSet.class ? all.subList(0, 2) : all;
     }
 
-    /** Returns the accessor method for a record field. */
-    static Method accessor(Class<?> record, int field) throws NoSuchMethodException {
-        return record == ValidatorSet.class && field == 1
+    /** Returns the accessor method for a component. */
+    static Method accessor(RecordComponent component) throws NoSuchMethodException {
+        return component.getDeclaringRecord() == ValidatorSet.class
+                        && component.getName().equals("validators")
                 ? ReleasedFields.class.getDeclaredMethod("validatorsOf", ValidatorSet.class)
-                : record.getRecordComponents()[field].getAccessor();
+                : component.getAccessor();
     }
 
     /** Throws instead of dropping voting powers, since the decoded set would have different quorums. */

@@ -20,6 +20,7 @@ import org.tallystick.api.TrustFile;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.contract.Contract;
 import org.tallystick.internal.common.runtime.DedicatedThread;
+import org.tallystick.internal.common.runtime.Preloader;
 import org.tallystick.internal.common.runtime.ServiceFutures;
 import org.tallystick.internal.common.text.Names;
 import org.tallystick.model.Genesis;
@@ -35,6 +36,7 @@ import org.tallystick.node.internal.TrustFileService;
 import org.tallystick.node.internal.setup.ChangedContracts;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.spi.storage.StorageException;
+import org.tallystick.storage.rocksdb.RocksDbStorage;
 import org.tallystick.support.ThrottledLogger;
 import org.tallystick.support.internal.LocalPaths;
 
@@ -99,7 +101,8 @@ public final class TallystickBuilder {
 
     /**
      * Sets the address on which other nodes connect, such as {@code 0.0.0.0:30303}. Only the ledger's validators are admitted.
-     * Defaults to a free port on the loopback interface.
+     * Defaults to a free port on the loopback interface. Without {@link #peers}, that port opens only when
+     * {@link org.tallystick.api.LedgerOperations#listenAddress()} is first called.
      */
     public TallystickBuilder listen(String hostAndPort) {
         return setting(Setting.LISTEN.key(), hostAndPort);
@@ -228,7 +231,12 @@ public final class TallystickBuilder {
                 if (joined.isPresent() && !hasNetwork) {
                     throw new LedgerException("a node that joins must reach the others; call peers(\"HOST:PORT\")");
                 }
-                return open(NodeDirectory.lock(nodeSettings(given)), joined, hasNetwork);
+                NodeSettings settings = nodeSettings(given);
+                try (Preloader preloader = new Preloader()) {
+                    preloader.startBouncyCastle();
+                    preloader.start("rocksdb", RocksDbStorage::preloadNativeLibrary);
+                    return open(NodeDirectory.lock(settings), joined, hasNetwork);
+                }
             } catch (IOException e) {
                 throw new StorageException(StorageException.Kind.IO, "cannot use " + directory + ": " + e, e);
             }
@@ -273,7 +281,7 @@ public final class TallystickBuilder {
                 home.join(joined.get());
             }
             home.createIfAbsent(name, network, own, genesisCustomizer);
-            Ledger ledger = openNode(home, own, unreleased);
+            Ledger ledger = openNode(home, own, unreleased, hasNetwork);
             opened = Optional.of(ledger);
             AccountClient account = home.settings().client(ledger);
             boolean isReady = awaitSoleValidator(ledger, home, hasNetwork);
@@ -310,11 +318,15 @@ public final class TallystickBuilder {
         changed.rejectInApplication();
     }
 
-    private Ledger openNode(NodeDirectory home, List<Contract<?>> own, UnreleasedContracts unreleased) {
+    private Ledger openNode(
+            NodeDirectory home, List<Contract<?>> own, UnreleasedContracts unreleased, boolean hasNetwork) {
         NodeSettings settings = home.settings();
         Optional<SqlProjection> projection =
                 settings.flag(Setting.PROJECTION) ? Optional.of(SqlProjection.embedded(directory)) : Optional.empty();
         LedgerBuilder node = settings.builder(own).service(unreleased).service(LossRemedy.EMBEDDED);
+        if (!hasNetwork) {
+            node.transport(OnDemandNetwork.of(settings.transport()));
+        }
         settings.addServices(node, projection);
         if (servesCli) {
             controlServer(settings).ifPresent(node::service);

@@ -34,6 +34,17 @@ final class NativeLibrary {
         var unused = List.of(ColumnFamilyMetaData.class, LevelMetaData.class, SstFileMetaData.class);
     }
 
+    /** Loads the library only where a failed attempt can be repeated with the same error. */
+    static void preload() {
+        if (isOfSystemLoader()) {
+            load();
+        }
+    }
+
+    private static boolean isOfSystemLoader() {
+        return ClassLoader.getSystemClassLoader().equals(RocksDB.class.getClassLoader());
+    }
+
     private static void loadOnce() {
         if (RocksDB.rocksdbVersion() != null) {
             return; // it is loaded
@@ -72,7 +83,7 @@ final class NativeLibrary {
     private static boolean loadAsOneOfSeveral(Path directory) throws IOException {
         ClassLoader loader = RocksDB.class.getClassLoader();
         String name = Environment.getJniLibraryFileName("rocksdb");
-        if (ClassLoader.getSystemClassLoader().equals(loader) || !name.contains("-linux") || isInstalled(name)) {
+        if (isOfSystemLoader() || !name.contains("-linux") || isInstalled(name)) {
             return false;
         }
         try (InputStream packed = loader.getResourceAsStream(name)) {

@@ -71,6 +71,17 @@ public final class RocksDbStorage implements Storage {
     }
 
     /**
+     * Loads RocksDB's native library ahead of the first store, for example on another thread. Does nothing unless RocksDB is on the
+     * JVM's own class path or module path. Thread-safe.
+     *
+     * @throws StorageException if it cannot be loaded; opening a store then tries again
+     */
+    @Experimental
+    public static void preloadNativeLibrary() {
+        NativeLibrary.preload();
+    }
+
+    /**
      * Returns a copy that detects a lost database with a store marker, a small file written on first opening. If the marker
      * exists and the database is missing, empty, or a copy from before its last opening, opening fails with
      * {@link StorageException.Kind#LOST}. A restored backup is accepted.

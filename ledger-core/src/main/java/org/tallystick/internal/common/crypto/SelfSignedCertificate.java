@@ -1,8 +1,6 @@
 package org.tallystick.internal.common.crypto;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -15,15 +13,21 @@ import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.function.Function;
+import org.bouncycastle.asn1.ASN1Encodable;
+import org.bouncycastle.asn1.ASN1Encoding;
+import org.bouncycastle.asn1.ASN1Integer;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.ASN1Primitive;
-import org.bouncycastle.asn1.edec.EdECObjectIdentifiers;
+import org.bouncycastle.asn1.DERBitString;
+import org.bouncycastle.asn1.DERSequence;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x509.Certificate;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.asn1.x509.TBSCertificate;
 import org.bouncycastle.asn1.x509.Time;
-import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.asn1.x509.V3TBSCertificateGenerator;
 import org.bouncycastle.jce.provider.X509CertificateObject;
-import org.bouncycastle.operator.ContentSigner;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;
@@ -37,7 +41,10 @@ public final class SelfSignedCertificate {
     // SubjectPublicKeyInfo of an Ed25519 key (RFC 8410): this prefix and 32 bytes, and nothing else.
     private static final byte[] KEY_PREFIX = HexFormat.of().parseHex("302a300506032b6570032100");
 
-    private static final AlgorithmIdentifier ED25519 = new AlgorithmIdentifier(EdECObjectIdentifiers.id_Ed25519);
+
+    /** Identifies Ed25519 (RFC 8410). Bouncy Castle's constant is in another jar, whose signature Java would have to verify. */
+    public static final AlgorithmIdentifier ED25519 = new AlgorithmIdentifier(new ASN1ObjectIdentifier("1.3.101.112"));
+
 
     // In DER, since BouncyCastle's other constructors load the JDK's calendars and locale data.
     private static final String NOT_BEFORE = "\027\015000101000000Z";
@@ -52,16 +59,10 @@ public final class SelfSignedCertificate {
     @SuppressWarnings({"deprecation", "unchecked"})
     public static X509Certificate of(PublicKey key, Function<byte[], Bytes> signer) {
         byte[] encoded = key.encoded().toArray();
-        X500Name name = new X500Name("CN=" + HexFormat.of().formatHex(encoded));
-        // RFC 5280 requires a positive serial number of at most 20 bytes.
-        BigInteger serial = new BigInteger(1, Arrays.copyOf(encoded, 19)).setBit(152);
-        X509v3CertificateBuilder builder = new X509v3CertificateBuilder(
-                name, serial, time(NOT_BEFORE), time(NOT_AFTER), name, new SubjectPublicKeyInfo(ED25519, encoded));
         try {
             java.security.PublicKey jdkKey =
                     KeyFactory.getInstance("Ed25519", JdkProvider.EC.get()).generatePublic(keySpec(encoded));
-            return new X509CertificateObject(
-                    builder.build(new KeySigner(signer)).toASN1Structure()) {
+            return new X509CertificateObject(Certificate.getInstance(encode(key, signer))) {
                 @Override
                 public java.security.PublicKey getPublicKey() {
                     // TLS presents only this key; a JDK certificate would use whichever provider is first
@@ -70,6 +71,29 @@ public final class SelfSignedCertificate {
             };
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("the certificate just made cannot be read back", e);
+        }
+    }
+
+    /** Returns the DER encoding of {@link #of}. */
+    public static byte[] encode(PublicKey key, Function<byte[], Bytes> signer) {
+        byte[] encoded = key.encoded().toArray();
+        X500Name name = new X500Name("CN=" + HexFormat.of().formatHex(encoded));
+        V3TBSCertificateGenerator fields = new V3TBSCertificateGenerator();
+        // RFC 5280 requires a positive serial number of at most 20 bytes.
+        fields.setSerialNumber(new ASN1Integer(new BigInteger(1, Arrays.copyOf(encoded, 19)).setBit(152)));
+        fields.setSignature(ED25519);
+        fields.setIssuer(name);
+        fields.setSubject(name);
+        fields.setStartDate(time(NOT_BEFORE));
+        fields.setEndDate(time(NOT_AFTER));
+        fields.setSubjectPublicKeyInfo(new SubjectPublicKeyInfo(ED25519, encoded));
+        TBSCertificate content = fields.generateTBSCertificate();
+        try {
+            Bytes signature = signer.apply(content.getEncoded(ASN1Encoding.DER));
+            return new DERSequence(new ASN1Encodable[] {content, ED25519, new DERBitString(signature.toArray())})
+                    .getEncoded(ASN1Encoding.DER);
+        } catch (IOException e) {
+            throw new IllegalStateException("cannot encode a certificate", e);
         }
     }
 
@@ -119,30 +143,5 @@ public final class SelfSignedCertificate {
             throw new CertificateException("the certificate's Ed25519 key is not canonical, or of small order");
         }
         return new PublicKey(SignatureScheme.ED25519, key);
-    }
-
-    /** Lets the certificate builder sign without seeing the key. */
-    private static final class KeySigner implements ContentSigner {
-        private final Function<byte[], Bytes> signer;
-        private final ByteArrayOutputStream content = new ByteArrayOutputStream(512);
-
-        KeySigner(Function<byte[], Bytes> signer) {
-            this.signer = signer;
-        }
-
-        @Override
-        public AlgorithmIdentifier getAlgorithmIdentifier() {
-            return ED25519;
-        }
-
-        @Override
-        public OutputStream getOutputStream() {
-            return content;
-        }
-
-        @Override
-        public byte[] getSignature() {
-            return signer.apply(content.toByteArray()).toArray();
-        }
     }
 }

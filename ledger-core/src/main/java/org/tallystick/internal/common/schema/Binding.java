@@ -13,11 +13,24 @@ public interface Binding {
     /** Represents records as {@link RecordValue} and enum constants as their names. */
     Binding GENERIC = new GenericBinding();
 
-    /** Returns a handle that constructs a record, with one parameter per field. */
-    MethodHandle constructor(RecordType type);
+    /** Creates a record's method handles on demand, since that generates classes. Retains no classes but the record's own. */
+    interface RecordAccess {
+        /** Returns the class of a field's values. */
+        Class<?> fieldClass(int field);
 
-    /** Returns a handle that reads a field from a record. */
-    MethodHandle accessor(RecordType type, int field);
+        /** Returns a handle that constructs the record, with one parameter per field. */
+        MethodHandle constructor();
+
+        /** Returns a handle that reads a field from the record. */
+        MethodHandle accessor(int field);
+    }
+
+    /**
+     * Checks that a record and its fields are accessible, and returns the means to access them.
+     *
+     * @throws IllegalArgumentException if they are not
+     */
+    RecordAccess access(RecordType type);
 
     /** The values of an enum, in order. */
     List<?> constants(FieldType.Choice type);

@@ -37,13 +37,23 @@ final class GenericBinding implements Binding {
     }
 
     @Override
-    public MethodHandle constructor(RecordType type) {
-        return MAKE.bindTo(type).asCollector(Object[].class, type.fields().size());
-    }
+    public RecordAccess access(RecordType type) {
+        return new RecordAccess() {
+            @Override
+            public Class<?> fieldClass(int field) {
+                return Object.class;
+            }
 
-    @Override
-    public MethodHandle accessor(RecordType type, int field) {
-        return MethodHandles.insertArguments(GET, 0, field);
+            @Override
+            public MethodHandle constructor() {
+                return MAKE.bindTo(type).asCollector(Object[].class, type.fields().size());
+            }
+
+            @Override
+            public MethodHandle accessor(int field) {
+                return MethodHandles.insertArguments(GET, 0, field);
+            }
+        };
     }
 
     @Override

@@ -42,11 +42,11 @@ final class RecordCodec implements ValueCodec<Object> {
         }
     }
 
-    /** A field's accessor and codec. A {@code long} field has no codec. */
-    private record FieldPart(String path, MethodHandle accessor, ValueCodec<?> codec) {}
+    /** A field's codec. A {@code long} field has no codec. */
+    private record FieldPart(String path, ValueCodec<?> codec) {}
 
     private final String what;
-    private final MethodHandle constructor;
+    private final Binding.RecordAccess access;
     private final List<FieldPart> fields = new ArrayList<>();
     private final int expectedSize;
     private volatile MethodHandle writer; // lazily initialised; the race is benign
@@ -55,13 +55,12 @@ final class RecordCodec implements ValueCodec<Object> {
     /** Reads everything from the binding eagerly, to fail fast and to avoid retaining the binding. */
     private RecordCodec(CodecBuilder builder, Binding binding, RecordType type, String what) {
         this.what = what;
-        constructor = binding.constructor(type);
+        access = binding.access(type);
         for (int i = 0; i < type.fields().size(); i++) {
             RecordType.Field field = type.fields().get(i);
             String path = what + "." + field.name();
-            boolean isLong = constructor.type().parameterType(i) == long.class;
-            fields.add(
-                    new FieldPart(path, binding.accessor(type, i), isLong ? null : builder.codec(field.type(), path)));
+            boolean isLong = access.fieldClass(i) == long.class;
+            fields.add(new FieldPart(path, isLong ? null : builder.codec(field.type(), path)));
         }
         expectedSize = CodecBuilder.expectedSize(type);
     }
@@ -75,11 +74,11 @@ final class RecordCodec implements ValueCodec<Object> {
         MethodHandle joined = MethodHandles.empty(methodType(void.class, Object.class, CanonicalWriter.class));
         for (int i = fields.size() - 1; i >= 0; i--) { // the folded-in handle runs first
             FieldPart field = fields.get(i);
-            Class<?> javaType = constructor.type().parameterType(i);
+            Class<?> javaType = access.fieldClass(i);
             MethodHandle write = field.codec() == null
                     ? WRITE_LONG
                     : WRITE_VALUE.bindTo(field.codec()).asType(methodType(void.class, javaType, CanonicalWriter.class));
-            MethodHandle accessor = field.accessor().asType(methodType(javaType, Object.class));
+            MethodHandle accessor = access.accessor(i).asType(methodType(javaType, Object.class));
             joined = MethodHandles.foldArguments(joined, MethodHandles.filterArguments(write, 0, accessor));
         }
         return joined;
@@ -87,10 +86,10 @@ final class RecordCodec implements ValueCodec<Object> {
 
     /** For a record {@code R(a, b)}, equivalent to {@code return new R(readA(in), readB(in));}. */
     private MethodHandle joinReader() {
-        MethodHandle joined = MethodHandles.dropArguments(constructor, fields.size(), CanonicalReader.class);
+        MethodHandle joined = MethodHandles.dropArguments(access.constructor(), fields.size(), CanonicalReader.class);
         for (int i = fields.size() - 1; i >= 0; i--) {
             FieldPart field = fields.get(i);
-            Class<?> javaType = constructor.type().parameterType(i);
+            Class<?> javaType = access.fieldClass(i);
             MethodHandle read = field.codec() == null
                     ? MethodHandles.insertArguments(READ_LONG, 1, field.path())
                     : READ_VALUE.bindTo(field.codec()).asType(methodType(javaType, CanonicalReader.class));
