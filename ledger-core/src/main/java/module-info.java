@@ -149,6 +149,7 @@ module org.tallystick.core {
     exports org.tallystick.internal.limiter to // and, at run time, to each loaded contract
             org.tallystick.testkit;
     exports org.tallystick.internal.node to
+            org.tallystick,
             org.tallystick.node,
             org.tallystick.testkit;
     exports org.tallystick.internal.node.chain to

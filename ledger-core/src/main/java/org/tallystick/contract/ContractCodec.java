@@ -8,10 +8,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.JsonText;
@@ -45,7 +47,7 @@ public final class ContractCodec {
 
     private final ContractId id;
     private final ContractSchema schema;
-    private final ContractRef ref;
+    private volatile @Nullable ContractRef ref; // the race is benign
     private final RecordClasses classes;
     private final ValueCodec<Object> calls;
     private final ValueCodec<Object> queries;
@@ -94,7 +96,14 @@ public final class ContractCodec {
                 tables,
                 classes.personalRecords(),
                 new TreeMap<>(classes.labels()));
-        this.ref = new ContractRef(id, contract.version(), Bytes.utf8(schema.toJson()));
+        if (!isBuiltIn(contract.getClass())) {
+            ref(); // rejects a schema that is too large
+        }
+    }
+
+    private static boolean isBuiltIn(Class<?> contract) {
+        return Objects.equals(contract.getClassLoader(), ContractCodec.class.getClassLoader())
+                && contract.getName().startsWith(ContractCodec.class.getPackageName() + ".");
     }
 
     /** Registers calls or queries with their result codecs, and returns them sorted by name. */
@@ -307,7 +316,12 @@ public final class ContractCodec {
 
     /** Returns the contract's id, version and schema, without code: the genesis entry of a built-in contract. */
     public ContractRef ref() {
-        return ref;
+        ContractRef known = ref;
+        if (known == null) {
+            known = new ContractRef(id, schema.version(), Bytes.utf8(schema.toJson()));
+            ref = known;
+        }
+        return known;
     }
 
     /** The classes of calls, queries, events, reasons and statements. */

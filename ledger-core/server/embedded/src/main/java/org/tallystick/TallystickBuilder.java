@@ -23,6 +23,7 @@ import org.tallystick.internal.common.runtime.DedicatedThread;
 import org.tallystick.internal.common.runtime.Preloader;
 import org.tallystick.internal.common.runtime.ServiceFutures;
 import org.tallystick.internal.common.text.Names;
+import org.tallystick.internal.node.NodeClasses;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Validator;
@@ -224,19 +225,18 @@ public final class TallystickBuilder {
 
     private Tallystick open(Optional<TrustFile> joined) {
         return DedicatedThread.call("open", () -> {
-            try {
+            try (Preloader preloader = new Preloader()) {
+                NodeClasses.preload(preloader);
                 SettingsFile given = readSettings(joined.map(TrustFile::peers).orElse(List.of()));
                 boolean hasNetwork =
                         given.own().containsKey(Setting.LISTEN) || given.own().containsKey(Setting.PEERS);
                 if (joined.isPresent() && !hasNetwork) {
                     throw new LedgerException("a node that joins must reach the others; call peers(\"HOST:PORT\")");
                 }
-                NodeSettings settings = nodeSettings(given);
-                try (Preloader preloader = new Preloader()) {
-                    preloader.startBouncyCastle();
-                    preloader.start("rocksdb", RocksDbStorage::preloadNativeLibrary);
-                    return open(NodeDirectory.lock(settings), joined, hasNetwork);
-                }
+                NodeSettings settings = nodeSettings(given); // checks the versions of the libraries
+                preloader.startBouncyCastle();
+                preloader.start("rocksdb", RocksDbStorage::preloadNativeLibrary);
+                return open(NodeDirectory.lock(settings), joined, hasNetwork);
             } catch (IOException e) {
                 throw new StorageException(StorageException.Kind.IO, "cannot use " + directory + ": " + e, e);
             }

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.CanonicalWriter;
-import org.tallystick.contract.RecordContract;
 import org.tallystick.internal.common.schema.BuiltInVersions;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.model.Bytes;
@@ -49,7 +48,7 @@ class LibraryInitialisationTest {
                 initialise(internalName.replace('/', '.'));
             }
             for (String name : BuiltInContracts.names()) {
-                check(name, () -> BuiltInContracts.named(name).map(RecordContract::codec));
+                check(name, () -> BuiltInContracts.named(name).map(contract -> contract.codec().ref()));
                 check(
                         name,
                         () -> BuiltInContracts.schema(name, BuiltInVersions.versionIn(Parameters.MAX_PROTOCOL, name)));
