@@ -234,7 +234,7 @@ public final class TallystickBuilder {
                     throw new LedgerException("a node that joins must reach the others; call peers(\"HOST:PORT\")");
                 }
                 NodeSettings settings = nodeSettings(given); // checks the versions of the libraries
-                preloader.startBouncyCastle();
+                NodeClasses.preloadBouncyCastle(preloader);
                 preloader.start("rocksdb", RocksDbStorage::preloadNativeLibrary);
                 return open(NodeDirectory.lock(settings), joined, hasNetwork);
             } catch (IOException e) {

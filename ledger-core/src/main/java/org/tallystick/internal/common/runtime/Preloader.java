@@ -3,7 +3,6 @@ package org.tallystick.internal.common.runtime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.bouncycastle.math.ec.rfc8032.Ed25519;
 import org.tallystick.support.LogScope;
 import org.tallystick.support.Threads;
 import org.tallystick.support.ThrottledLogger;
@@ -28,11 +27,6 @@ public final class Preloader implements AutoCloseable {
         thread.setUncaughtExceptionHandler((failed, cause) -> LOG.debug("cannot preload {}", library, cause));
         thread.start();
         threads.add(thread);
-    }
-
-    /** Has Java verify the signature of Bouncy Castle's jar, and computes the tables of Ed25519. */
-    public void startBouncyCastle() {
-        start("bouncy-castle", () -> Ed25519.precompute()); // a method reference would load the class here
     }
 
     /** Waits uninterruptibly for the tasks. */

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import java.io.ByteArrayInputStream;
 import java.security.Signature;
 import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.PrivateKey;
@@ -24,6 +26,15 @@ class SelfSignedCertificateTest {
         assertThatNoException().isThrownBy(certificate::checkValidity);
         assertThatNoException().isThrownBy(() -> certificate.verify(certificate.getPublicKey()));
         assertThat(certificate.getSerialNumber()).isPositive();
+    }
+
+    @Test
+    void theJdkVerifiesTheEncoding() throws Exception {
+        byte[] encoded = SelfSignedCertificate.encode(key.publicKey(), key::sign);
+        var read = CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded));
+
+        assertThat(SelfSignedCertificate.publicKeyOf((X509Certificate) read)).isEqualTo(key.publicKey());
+        assertThatNoException().isThrownBy(() -> read.verify(read.getPublicKey()));
     }
 
     @Test
