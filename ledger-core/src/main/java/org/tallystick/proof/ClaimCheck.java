@@ -45,12 +45,14 @@ final class ClaimCheck {
                             header.transactionCount(),
                             included.path(),
                             header.transactionRoot()),
-                    () -> "transaction " + TransactionCodec.id(included.transaction().body())
-                            + " is not proven to be at index " + included.index());
+                    () -> "transaction "
+                            + TransactionCodec.id(included.transaction().body()) + " is not proven to be at index "
+                            + included.index());
         } else if (claim instanceof Claim.Ended ended) {
             require(
                     holds(ended),
-                    () -> "the outcome of transaction " + ended.receipt().transactionId() + " is not proven to be this one");
+                    () -> "the outcome of transaction " + ended.receipt().transactionId()
+                            + " is not proven to be this one");
         } else if (claim instanceof Claim.Held held) {
             Hash key = StateKeys.hash(held.space(), held.key());
             require(

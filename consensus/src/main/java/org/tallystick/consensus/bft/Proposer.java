@@ -31,7 +31,8 @@ final class Proposer {
     private long triedWorkVersion;
     private boolean triedEmpty;
 
-    // The batching delay, during which the leader gathers transactions. It waits for callers, which are counted as lanes.
+    // The batching delay, during which the leader gathers transactions. It waits for callers, which are counted as
+    // lanes.
     private long gatherView = NONE;
     private boolean gathered;
     private int lanes; // with pending transactions

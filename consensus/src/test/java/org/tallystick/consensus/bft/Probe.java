@@ -236,7 +236,8 @@ final class Probe {
 
     private EngineEvent pending() {
         int ready = ledger.held().size();
-        return new EngineEvent.PendingTransactions(ready, 0, false, (ready + transactionsPerLane - 1) / transactionsPerLane);
+        return new EngineEvent.PendingTransactions(
+                ready, 0, false, (ready + transactionsPerLane - 1) / transactionsPerLane);
     }
 
     NodeId node(int validator) {

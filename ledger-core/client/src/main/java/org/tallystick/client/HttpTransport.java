@@ -89,8 +89,8 @@ final class HttpTransport implements AutoCloseable {
         CompletableFuture<HttpResponse<Bytes>> exchange = start(request, received, head -> {
             HttpResponse.BodySubscriber<Bytes> body =
                     head.statusCode() == 200 ? handler.apply(head) : new BoundedBuffer(MAX_PROBLEM_BYTES);
-            var unused =
-                    body.getBody().thenAccept(bytes -> received.complete(new Reply(head.statusCode(), head.headers(), bytes)));
+            var unused = body.getBody()
+                    .thenAccept(bytes -> received.complete(new Reply(head.statusCode(), head.headers(), bytes)));
             return body;
         });
         CompletableFuture<Reply> reply = new CompletableFuture<>();
@@ -101,16 +101,17 @@ final class HttpTransport implements AutoCloseable {
                             AttemptFailure.unfinished("TIMEOUT", "no response within " + timeout.toMillis() + " ms"));
                     exchange.cancel(true);
                 }));
-        exchange.thenCompose(ended -> received).whenCompleteAsync(
-                (response, failure) -> {
-                    timer.cancel();
-                    if (failure == null) {
-                        reply.complete(response);
-                    } else {
-                        reply.completeExceptionally(failure);
-                    }
-                },
-                executor);
+        exchange.thenCompose(ended -> received)
+                .whenCompleteAsync(
+                        (response, failure) -> {
+                            timer.cancel();
+                            if (failure == null) {
+                                reply.complete(response);
+                            } else {
+                                reply.completeExceptionally(failure);
+                            }
+                        },
+                        executor);
         return reply;
     }
 

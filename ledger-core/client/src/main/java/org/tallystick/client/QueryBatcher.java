@@ -72,7 +72,9 @@ final class QueryBatcher {
         CompletableFuture<Optional<QueryResult>> shared = new CompletableFuture<>();
         if (earlier >= RequestLimiter.MAX_WAITING) {
             shared.completeExceptionally(RequestLimiter.full());
-        } else if ((earlier == 0 && !ready.wereSeveral()) || isPaused() || QueryReplay.shorterPage(query).isPresent()) {
+        } else if ((earlier == 0 && !ready.wereSeveral())
+                || isPaused()
+                || QueryReplay.shorterPage(query).isPresent()) {
             shared.complete(Optional.empty()); // a long page needs a proof to itself
         } else {
             ready.add(new Part(contract, query, encoded, shared));
@@ -94,7 +96,8 @@ final class QueryBatcher {
     }
 
     private void sendAll(List<Part> parts, int maxParts) {
-        for (List<Part> batch : ReadyParts.split(parts, maxParts, part -> part.encoded().size(), (first, next) -> true)) {
+        for (List<Part> batch :
+                ReadyParts.split(parts, maxParts, part -> part.encoded().size(), (first, next) -> true)) {
             if (batch.size() == 1) {
                 batch.get(0).sendAlone();
             } else {
@@ -129,8 +132,8 @@ final class QueryBatcher {
         ProofRequest first =
                 ProofRequest.answer(batch.get(0).contract(), batch.get(0).encoded());
         return proofs.requireVerifiableReads()
-                .thenCompose(
-                        verifiable -> session.read(call(batch, Optional.of(proofs.link(first.since(proofs.firstEpoch()))))))
+                .thenCompose(verifiable ->
+                        session.read(call(batch, Optional.of(proofs.link(first.since(proofs.firstEpoch()))))))
                 .thenCompose(response -> {
                     if (response.proof().isEmpty()) {
                         batch.forEach(Part::sendAlone);
@@ -168,7 +171,8 @@ final class QueryBatcher {
 
     private GatewayCall<Response> call(List<Part> batch, Optional<LinkedRequest> linked) {
         Part first = batch.get(0);
-        String path = "query-batches/" + first.contract() + "/" + first.query().getClass().getSimpleName();
+        String path = "query-batches/" + first.contract() + "/"
+                + first.query().getClass().getSimpleName();
         Bytes body = QueryBatchCodec.encode(new QueryBatchCodec.BatchRequest(
                 batch.stream().map(Part::encoded).toList(), linked.map(LinkedRequest::request)));
         return GatewayCall.post(path, body, (in, context) -> {

@@ -70,7 +70,10 @@ final class RemoteQueries {
     Supplier<CompletableFuture<QueryResult>> prepare(Query<?> query) {
         Read read = new Read(query);
         return () -> batcher.run(
-                read.codec.id(), query, read.encoded, session.settings().verifiesReads() ? read::verified : read::unverified);
+                read.codec.id(),
+                query,
+                read.encoded,
+                session.settings().verifiesReads() ? read::verified : read::unverified);
     }
 
     /** The genesis has no certificate, but the chain id commits to it, and so to the state before the first block. */

@@ -16,7 +16,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
-import org.tallystick.contract.store.KeyValue;
 import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.LedgerClient;
 import org.tallystick.api.ProofRequest;
@@ -30,6 +29,7 @@ import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
+import org.tallystick.contract.store.KeyValue;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.fixtures.Grants;
 import org.tallystick.fixtures.Town;
@@ -64,7 +64,9 @@ class QueryBatchesTest extends RemoteFixture {
                 }
                 return total * sum.rows() / sum.rows();
             });
-            query(Granted.class, (granted, state) -> state.query(new Grants.Find(1)).isPresent());
+            query(
+                    Granted.class,
+                    (granted, state) -> state.query(new Grants.Find(1)).isPresent());
         }
     }
 
@@ -127,8 +129,8 @@ class QueryBatchesTest extends RemoteFixture {
     @Test
     void concurrentReadsNeedFewRequests() throws IOException {
         openWith("");
-        for (RemoteLedger client :
-                List.of(connect(proxy.uri()), keep(builder(proxy.uri()).trustGateways().connect()))) {
+        for (RemoteLedger client : List.of(
+                connect(proxy.uri()), keep(builder(proxy.uri()).trustGateways().connect()))) {
             repeatUntil(() -> proxy.paths.size() <= 3, () -> {
                 proxy.paths.clear();
                 readAll(client, "old");
@@ -158,7 +160,9 @@ class QueryBatchesTest extends RemoteFixture {
                 real -> new QueryBatch(old.results().subList(0, 2), real.proof()),
                 real -> new QueryBatch(old.results().subList(0, 2), Optional.empty()),
                 real -> new QueryBatch(
-                        Collections.nCopies(real.results().size(), real.results().get(0)), real.proof()),
+                        Collections.nCopies(
+                                real.results().size(), real.results().get(0)),
+                        real.proof()),
                 real -> new QueryBatch(real.results(), batchAtNode(1).proof()),
                 real -> new QueryBatch(old.results().subList(0, 2), old.proof()));
 
@@ -176,7 +180,11 @@ class QueryBatchesTest extends RemoteFixture {
         return Awaitility.await()
                 .until(
                         () -> node.state()
-                                .queryBatch(Town.id(FAMILY), KeyValueContract.ID, queries, Optional.of(ProofRequest.epochs()))
+                                .queryBatch(
+                                        Town.id(FAMILY),
+                                        KeyValueContract.ID,
+                                        queries,
+                                        Optional.of(ProofRequest.epochs()))
                                 .join(),
                         batch -> batch.results().size() == keys);
     }
@@ -184,7 +192,8 @@ class QueryBatchesTest extends RemoteFixture {
     @Test
     void theQueriesThatAResponseLeavesOutFollow() throws IOException {
         openWith("");
-        rewriteBatches(real -> new QueryBatch(real.results().subList(0, Math.min(3, real.results().size())), real.proof()));
+        rewriteBatches(real -> new QueryBatch(
+                real.results().subList(0, Math.min(3, real.results().size())), real.proof()));
 
         readUntilABatch(connect(proxy.uri()), "old");
         readUntilABatch(keep(builder(proxy.uri()).unverifiedReads().connect()), "old");
@@ -214,7 +223,8 @@ class QueryBatchesTest extends RemoteFixture {
             assertThatThrownBy(sums.get(2)::join).hasCauseInstanceOf(RevertedException.class);
             assertThatThrownBy(sums.get(3)::join).hasCauseInstanceOf(QueryFailedException.class);
             assertThat(refusalOf(sums.get(4)::join)).hasMessageContaining("at most 1000");
-            assertThat(IntStream.of(0, 1, 5, 6, 7).mapToObj(index -> sums.get(index).join()))
+            assertThat(IntStream.of(0, 1, 5, 6, 7)
+                            .mapToObj(index -> sums.get(index).join()))
                     .containsExactly(1L, 2L, 400L, 700L, 3L);
         });
     }
@@ -238,7 +248,8 @@ class QueryBatchesTest extends RemoteFixture {
         Bytes granted = new Meter().codec().encode(new Meter.Granted());
         Bytes sum = new Meter().codec().encode(new Meter.Sum(1));
 
-        assertThat(statusOf("Granted", List.of(granted, granted), Optional.empty())).isEqualTo(200);
+        assertThat(statusOf("Granted", List.of(granted, granted), Optional.empty()))
+                .isEqualTo(200);
         assertThat(statusOf("Granted", List.of(granted, granted), Optional.of(ProofRequest.epochs())))
                 .isEqualTo(401);
         assertThat(statusOf("Granted", List.of(granted, sum), Optional.empty())).isEqualTo(400);
@@ -250,7 +261,8 @@ class QueryBatchesTest extends RemoteFixture {
                 .post(
                         first.uri().resolve("/v1/encoded/" + ROUTE + "/meter/" + name),
                         "application/octet-stream",
-                        QueryBatchCodec.encode(new QueryBatchCodec.BatchRequest(queries, proof)).toArray())
+                        QueryBatchCodec.encode(new QueryBatchCodec.BatchRequest(queries, proof))
+                                .toArray())
                 .status();
     }
 }

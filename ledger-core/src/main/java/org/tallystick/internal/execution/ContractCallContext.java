@@ -278,7 +278,8 @@ sealed class ContractCallContext implements DecisionContext, BridgeContext permi
 
     @Override
     public ContractStateReader readOnlyStateOf(ContractId of) {
-        return new ContractStateReader(contracts, of, this::read, meter, 0, Optional.empty(), this::requireNoReentry, false);
+        return new ContractStateReader(
+                contracts, of, this::read, meter, 0, Optional.empty(), this::requireNoReentry, false);
     }
 
     @Override

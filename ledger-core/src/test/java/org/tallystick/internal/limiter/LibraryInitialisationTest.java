@@ -48,7 +48,10 @@ class LibraryInitialisationTest {
                 initialise(internalName.replace('/', '.'));
             }
             for (String name : BuiltInContracts.names()) {
-                check(name, () -> BuiltInContracts.named(name).map(contract -> contract.codec().ref()));
+                check(
+                        name,
+                        () -> BuiltInContracts.named(name)
+                                .map(contract -> contract.codec().ref()));
                 check(
                         name,
                         () -> BuiltInContracts.schema(name, BuiltInVersions.versionIn(Parameters.MAX_PROTOCOL, name)));

@@ -579,8 +579,7 @@ public final class WireCodec {
         value.ifPresent(writer);
     }
 
-    static <T> Optional<T> readOptional(CanonicalReader in, CanonicalReader.Part<T> part)
-            throws MalformedException {
+    static <T> Optional<T> readOptional(CanonicalReader in, CanonicalReader.Part<T> part) throws MalformedException {
         return in.u8("presence") == 0 ? Optional.empty() : Optional.of(in.part("optional value", part));
     }
 

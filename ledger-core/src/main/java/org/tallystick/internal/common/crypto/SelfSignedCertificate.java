@@ -41,10 +41,8 @@ public final class SelfSignedCertificate {
     // SubjectPublicKeyInfo of an Ed25519 key (RFC 8410): this prefix and 32 bytes, and nothing else.
     private static final byte[] KEY_PREFIX = HexFormat.of().parseHex("302a300506032b6570032100");
 
-
     /** Identifies Ed25519 (RFC 8410). Bouncy Castle's constant is in another jar, whose signature Java would have to verify. */
     public static final AlgorithmIdentifier ED25519 = new AlgorithmIdentifier(new ASN1ObjectIdentifier("1.3.101.112"));
-
 
     // In DER, since BouncyCastle's other constructors load the JDK's calendars and locale data.
     private static final String NOT_BEFORE = "\027\015000101000000Z";

@@ -46,7 +46,8 @@ final class GenericBinding implements Binding {
 
             @Override
             public MethodHandle constructor() {
-                return MAKE.bindTo(type).asCollector(Object[].class, type.fields().size());
+                return MAKE.bindTo(type)
+                        .asCollector(Object[].class, type.fields().size());
             }
 
             @Override

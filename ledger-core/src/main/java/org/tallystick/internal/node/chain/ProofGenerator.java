@@ -277,7 +277,9 @@ public final class ProofGenerator {
                     contract.id(), candidates.next(), recording, view.head().ref());
             further.forEach(value -> keys.add(keyOf(value)));
         } while (!fits(request, keys.size()) && candidates.hasNext());
-        if (fits(request, keys.size()) && result instanceof QueryResult.Reverted stopped && QueryRunner.isAborted(stopped)) {
+        if (fits(request, keys.size())
+                && result instanceof QueryResult.Reverted stopped
+                && QueryRunner.isAborted(stopped)) {
             // The verifier would run the same query without the limits.
             return new ProvenQuery(new ProofResult.Unknown(stopped.message()), result);
         }

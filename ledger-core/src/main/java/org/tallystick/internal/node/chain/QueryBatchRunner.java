@@ -39,7 +39,7 @@ public final class QueryBatchRunner {
     /** @param proof supplies the epoch and the links, if the batch is to be proven */
     public QueryBatchRunner(ChainView view, ContractSet contracts, AccountId reader, Optional<ProofRequest> proof) {
         this.view = view;
-        this.runner = new QueryRunner(contracts, view.head(), Optional.of(reader));
+        this.runner = new QueryRunner(contracts, view.head(), Optional.of(reader), proof.isPresent());
         this.proof = proof;
     }
 
@@ -49,7 +49,9 @@ public final class QueryBatchRunner {
         List<Optional<QueryResult>> results = new ArrayList<>();
         for (Bytes query : queries) {
             results.add(run(contract, query, head));
-            if (bytes > MAX_BYTES || provenKeys.size() > MAX_KEYS || nanoTime.getAsLong() - startedAtNanos > MAX_NANOS) {
+            if (bytes > MAX_BYTES
+                    || provenKeys.size() > MAX_KEYS
+                    || nanoTime.getAsLong() - startedAtNanos > MAX_NANOS) {
                 break;
             }
         }

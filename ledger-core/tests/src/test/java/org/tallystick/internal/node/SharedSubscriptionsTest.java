@@ -94,7 +94,8 @@ class SharedSubscriptionsTest {
         for (int i = 0; i < 40; i++) {
             String prefix = "" + i;
             assertThat(heard.get(i))
-                    .isEqualTo(keys.stream().filter(key -> key.startsWith(prefix)).toList());
+                    .isEqualTo(
+                            keys.stream().filter(key -> key.startsWith(prefix)).toList());
         }
     }
 
@@ -105,7 +106,8 @@ class SharedSubscriptionsTest {
         List<String> closed = new CopyOnWriteArrayList<>();
         List<String> prompt = new CopyOnWriteArrayList<>();
         ChainCursor start = end();
-        EventSubscription blocked = store.subscribe("", start, addingKeysTo(slow).andThen(change -> release.join()));
+        EventSubscription blocked =
+                store.subscribe("", start, addingKeysTo(slow).andThen(change -> release.join()));
         store.subscribe("", start, addingKeysTo(closed)).close();
         store.subscribe("", start, change -> {
             throw new IllegalStateException("a bug");

@@ -257,7 +257,8 @@ public final class EncodedRoutes {
     /** Gives no results if it cannot tell which query is at fault. The client then sends each alone. */
     private QueryBatch runBatch(AuthorizedRequest request, QueryBatchCodec.BatchRequest wanted)
             throws MalformedException, InterruptedException, ExecutionException {
-        QueryBatch unserved = new QueryBatch(Collections.nCopies(wanted.queries().size(), Optional.empty()), Optional.empty());
+        QueryBatch unserved =
+                new QueryBatch(Collections.nCopies(wanted.queries().size(), Optional.empty()), Optional.empty());
         ContractId contract = new ContractId(request.parameters().get("contract"));
         SchemaDecoder decoder = ledger.state().schemas().get(contract.name());
         if (decoder == null) {

@@ -188,7 +188,8 @@ public final class WorkBudgets {
     /** Returns the error for a rate-limited client. */
     public HttpProblem exhausted(GatewayPayer payer) {
         String rule = payer.isAnonymous()
-                ? "an anonymous client has " + millisPerSecond + " ms of work per second, less if its network is busy, and a"
+                ? "an anonymous client has " + millisPerSecond
+                        + " ms of work per second, less if its network is busy, and a"
                         + " request costs at least 1; sign in with an admitted account or a listed reader"
                 : "an account has " + millisPerSecond + " ms of work per second, less if its organisation is busy, for"
                         + " invalid or abandoned requests, transactions that do not become final, overlong queries and"
