@@ -28,7 +28,7 @@ final class KeyHistoryStore {
     static final List<ColumnFamily> COLUMNS = List.of(ColumnFamily.KEY_WRITES, ColumnFamily.KEY_INDEX);
 
     /** The index uses only this prefix of a hashed key. Keys with the same prefix share rows, and the pages tell them apart. */
-    private static final int PREFIX_BYTES = Long.BYTES + Integer.BYTES;
+    static final int PREFIX_BYTES = Long.BYTES + Integer.BYTES;
 
     static final int INDEX_KEY_BYTES = PREFIX_BYTES + Long.BYTES;
 

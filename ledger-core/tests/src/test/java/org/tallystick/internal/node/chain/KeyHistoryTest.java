@@ -58,6 +58,7 @@ import org.tallystick.proof.Checkpoint;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
+import org.tallystick.spi.storage.StoreReader;
 import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.MockVerifier;
@@ -428,6 +429,69 @@ class KeyHistoryTest {
         assertThat(page(1, first.next(), 10).changes()).isEqualTo(expected(1));
         assertThat(valueAsOf(1, 4)).isPresent().isEqualTo(expectedAsOf(1, 4));
         assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void verificationScansTheIndexAndTheStateInsteadOfLookingUpEachKey() {
+        Random random = new Random(1);
+        for (int block = 0; block < 20; block++) {
+            addBlock(IntStream.range(0, 30)
+                    .mapToObj(i -> write(random.nextInt(200), random.nextInt(4) * 400))
+                    .toArray(Cells.Write[]::new));
+        }
+        List<ColumnFamily> reads = new ArrayList<>();
+        StoreReader counting = new StoreReader() {
+            @Override
+            public byte[] get(ColumnFamily column, byte[] key) {
+                reads.add(column);
+                return store.get(column, key);
+            }
+
+            @Override
+            public void scan(ColumnFamily column, byte[] from, byte[] to, Visitor visitor) {
+                reads.add(column);
+                store.scan(column, from, to, visitor);
+            }
+        };
+        StoreFindings found = new StoreFindings();
+
+        new KeyHistoryVerifier(counting, found, 20).run();
+
+        assertThat(found.report(20).findings()).isEmpty();
+        assertThat(reads).filteredOn(ColumnFamily.KEY_INDEX::equals).hasSize(2);
+        assertThat(reads).filteredOn(ColumnFamily.STATE::equals).hasSize(1);
+    }
+
+    @Test
+    void verificationFindsEveryWrongNewestWriteAndIndexRow() {
+        addBlock(write(1, 1), write(2, 1), write(3, 1));
+        addBlock(write(1, 2), write(2, 0));
+        Optional<Bytes> other = Optional.of(Bytes.utf8("other"));
+        Optional<Bytes> current = expected(1).get(0).value();
+        KeyWrite removal = new KeyWrite(hashed(2).hash(), Optional.empty(), 1);
+
+        replaceWrites(2, new KeyWrite(hashed(1).hash(), Optional.empty(), 0), removal);
+        assertThat(findings()).singleElement().asString().contains("current value of key " + hashed(1).hash());
+
+        replaceWrites(2, new KeyWrite(hashed(1).hash(), current, 0), new KeyWrite(hashed(2).hash(), other, 1));
+        assertThat(findings()).singleElement().asString().contains("current value of key " + hashed(2).hash());
+
+        replaceWrites(2, removal);
+        assertThat(findings()).singleElement().asString().contains("block 1 differs from the current value");
+
+        replaceWrites(2, new KeyWrite(hashed(1).hash(), current, 0), removal);
+        assertThat(findings()).isEmpty();
+
+        byte[] superseded = KeyHistoryStore.indexKey(hashed(1).hash(), 1);
+        store.commit(new WriteBatch().put(ColumnFamily.KEY_INDEX, superseded, KeyHistoryStore.indexValue(1)));
+        assertThat(findings()).singleElement().asString().contains("block 1 has a missing or wrong index row");
+    }
+
+    private void replaceWrites(long height, KeyWrite... writes) {
+        WriteBatch batch = new WriteBatch();
+        KeyHistoryStore.remove(store, batch, height);
+        KeyHistoryStore.put(batch, height, List.of(writes));
+        store.commit(batch);
     }
 
     @Test
