@@ -1,5 +1,8 @@
 package org.tallystick.projection;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,6 +21,7 @@ import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.LedgerState;
 import org.tallystick.api.LedgerState.BlockChanges;
 import org.tallystick.api.LedgerState.StateEntry;
@@ -312,11 +316,32 @@ final class SqlWriter {
                 // Rows from a different block at this height must not be mistaken for new ones.
                 rows.changeHeight(table, height, height + 1);
             }
-            scan.forEach(entry -> write(entry, height));
+            writeAll(scan, height);
             for (SqlTable table : ofState) {
                 rows.removeObsolete(table, Bytes.EMPTY, written -> written != height);
             }
             return from.withState(height, scan.at().hash());
+        }
+    }
+
+    /** Sorts the entries for an H2 database on disk. Its directory has the space, which the system's temporary one may lack. */
+    private void writeAll(LedgerState.StateScan scan, long height) throws SQLException {
+        Optional<Path> directory = sql.isPostgres() ? Optional.empty() : H2Files.directoryOf(sql.connection());
+        if (directory.isEmpty()) {
+            scan.forEach(entry -> write(entry, height));
+            return;
+        }
+        try (EntrySorter sorter =
+                new EntrySorter(directory.get(), EntrySorter.Limits.DEFAULT, entry -> write(entry, height))) {
+            scan.forEach(entry -> {
+                if (cancelled.getAsBoolean()) {
+                    throw new LedgerClosedException();
+                }
+                sorter.add(entry);
+            });
+            sorter.finish();
+        } catch (IOException | UncheckedIOException e) {
+            throw new LedgerException("the state cannot be sorted in " + directory.get(), e);
         }
     }
 
