@@ -18,6 +18,7 @@ public final class ProofRequest {
     private final Subject subject;
     private final long sinceEpoch;
     private final List<Long> links;
+    private final List<Subject.ValueOf> furtherKeys;
 
     /** Creates a request without links. */
     @Experimental
@@ -28,6 +29,11 @@ public final class ProofRequest {
     /** Rejects null, a negative epoch or height, and too many links. */
     @Experimental
     public ProofRequest(Subject subject, long sinceEpoch, List<Long> links) {
+        this(subject, sinceEpoch, links, List.of());
+    }
+
+    private ProofRequest(Subject subject, long sinceEpoch, List<Long> links, List<Subject.ValueOf> furtherKeys) {
+        this.furtherKeys = List.copyOf(furtherKeys);
         this.links = links.stream().distinct().sorted().toList();
         if (this.links.size() > MAX_LINKS || links.stream().anyMatch(height -> height < 0)) {
             throw new IllegalArgumentException("a proof links at most " + MAX_LINKS + " heights, none negative");
@@ -169,7 +175,7 @@ public final class ProofRequest {
      * about 8 MiB of them. If more lie in between, it has the latest, and the verifier first advances with {@link #epochs()}.
      */
     public ProofRequest since(long epoch) {
-        return new ProofRequest(subject, epoch, links);
+        return new ProofRequest(subject, epoch, links, furtherKeys);
     }
 
     /**
@@ -179,7 +185,21 @@ public final class ProofRequest {
      */
     public ProofRequest linking(long... heights) {
         return new ProofRequest(
-                subject, sinceEpoch, Arrays.stream(heights).boxed().toList());
+                subject, sinceEpoch, Arrays.stream(heights).boxed().toList(), furtherKeys);
+    }
+
+    /**
+     * Returns a copy of a request for the answer to a query that also asks for the values of these keys. They count towards the
+     * claims of the proof. A gateway can leave them out, and one of version 0.10 rejects the request.
+     *
+     * @throws IllegalArgumentException if there are keys, and the subject is not a query
+     */
+    @Experimental
+    public ProofRequest including(List<Subject.ValueOf> keys) {
+        if (!keys.isEmpty() && !(subject instanceof Subject.AnswerTo)) {
+            throw new IllegalArgumentException("only the proof of a query includes further keys");
+        }
+        return new ProofRequest(subject, sinceEpoch, links, keys);
     }
 
     /** Returns a copy that starts in a checkpoint's epoch and links its block, for a client that requires continuity. */
@@ -204,17 +224,24 @@ public final class ProofRequest {
         return links;
     }
 
+    /** The keys to prove besides the read set of the query; see {@link #including}. */
+    @Experimental
+    public List<Subject.ValueOf> furtherKeys() {
+        return furtherKeys;
+    }
+
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof ProofRequest that
                 && subject.equals(that.subject)
                 && sinceEpoch == that.sinceEpoch
-                && links.equals(that.links);
+                && links.equals(that.links)
+                && furtherKeys.equals(that.furtherKeys);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(subject, sinceEpoch, links);
+        return Objects.hash(subject, sinceEpoch, links, furtherKeys);
     }
 
     @Override

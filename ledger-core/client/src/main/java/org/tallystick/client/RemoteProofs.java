@@ -350,7 +350,8 @@ final class RemoteProofs {
     }
 
     private static Bytes encode(ProofRequest request) {
-        return WireCodec.encode(out -> WireCodec.write(request, out));
+        return WireCodec.encode(
+                out -> WireCodec.write(new WireCodec.QueryProofRequest(request, request.furtherKeys()), out));
     }
 
     CompletableFuture<Verified> proveAndVerify(ProofRequest request) {
@@ -449,7 +450,7 @@ final class RemoteProofs {
             throw new IllegalArgumentException("a verified proof also links up to two blocks that the client knows;"
                     + " request at most " + (ProofRequest.MAX_LINKS - 2) + " links");
         }
-        return new ProofRequest(request.subject(), request.sinceEpoch(), links);
+        return new ProofRequest(request.subject(), request.sinceEpoch(), links).including(request.furtherKeys());
     }
 
     /** Links a request to the checkpoint, and one for state also to the newest verified block. */

@@ -132,7 +132,7 @@ public final class ProofGenerator {
         } else if (what instanceof Subject.ValueOf value) {
             return values(request, List.of(keyOf(value)));
         } else if (what instanceof Subject.AnswerTo) {
-            return queryProof(request, Optional.empty(), List.of()).proof();
+            return queryProof(request, Optional.empty(), request.furtherKeys()).proof();
         } else if (what instanceof Subject.SchemasAt schemas) {
             return schemas.height() > head ? notFinalYet(schemas.height()) : values(request, keysOf(schemas));
         } else if (what instanceof Subject.HistoryOf older) {

@@ -364,7 +364,8 @@ public final class EncodedRoutes {
         }
         String kind = "proof of a query of " + contract + nameOf(answer);
         if (request.head().headers().find(WireCodec.WITH_RESULT_HEADER).isEmpty()) {
-            ProofResult result = deadline.await(kind, () -> ledger.prove(wanted.proof()));
+            ProofResult result =
+                    deadline.await(kind, () -> ledger.prove(wanted.proof().including(wanted.furtherKeys())));
             requireNamespaces(request, namespacesIn(result), allowed);
             return proofBody(result);
         }
