@@ -2,6 +2,7 @@ package org.tallystick.api;
 
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BiConsumer;
@@ -9,6 +10,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.store.LogContract;
 import org.tallystick.internal.common.codec.NewFile;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 import org.tallystick.proof.LogExportWriter;
 import org.tallystick.proof.Proof;
@@ -55,10 +57,14 @@ record LogExporter(LedgerClient ledger, AppendOnlyLog log, Path file, BiConsumer
         return to - from;
     }
 
-    private CompletableFuture<Proof> prove(Query<?> query, long epoch, long... links) {
+    private CompletableFuture<Proof> prove(Query<?> query, List<Bytes> furtherKeys, long epoch, long... links) {
         ProofRequest request = ProofRequest.answer(
                 LogContract.ID, ledger.codecs().codec(query.getClass()).encode(query));
-        return ledger.prove(request.since(epoch).linking(links)).thenApply(ProofResult::resultOrThrow);
+        List<ProofRequest.Subject.ValueOf> values = furtherKeys.stream()
+                .map(key -> new ProofRequest.Subject.ValueOf(LogContract.ID.name(), key))
+                .toList();
+        return ledger.prove(request.since(epoch).linking(links).including(values))
+                .thenApply(ProofResult::resultOrThrow);
     }
 
     private static long await(CompletableFuture<Long> read) {

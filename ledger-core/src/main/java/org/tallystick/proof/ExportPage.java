@@ -1,7 +1,6 @@
 package org.tallystick.proof;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +32,7 @@ record ExportPage(BlockHeader header, List<Hash> link, long number, List<Run> ru
     /** The maximum size of an encoded page. */
     static final int MAX_BYTES = 4 << 20;
 
-    private static final LogContract CONTRACT = new LogContract();
+    static final LogContract CONTRACT = new LogContract();
 
     /**
      * The entries of a segment that are in the exported range.
@@ -56,34 +55,7 @@ record ExportPage(BlockHeader header, List<Hash> link, long number, List<Run> ru
         }
     }
 
-    /** Returns the segments whose entries a proof has, in order. */
-    static List<Source> sourcesIn(Proof proof, String log) throws MalformedException {
-        Map<Bytes, Claim.Held> rows = new HashMap<>();
-        for (Claim claim : proof.claims()) {
-            if (claim instanceof Claim.Held held && held.value().isPresent()) {
-                rows.put(held.key(), held);
-            }
-        }
-        Bytes sample = keyOf(log, 0);
-        Bytes prefix = sample.view(0, sample.size() - Long.BYTES);
-        List<Source> sources = new ArrayList<>();
-        for (Claim.Held row : rows.values()) {
-            CanonicalReader key = CanonicalReader.of(row.key());
-            if (key.take(prefix)) {
-                Segment segment = CONTRACT.segments().decode(row.value().orElseThrow());
-                Claim.Held entries =
-                        rows.get(CONTRACT.entries().stateKey(new LogContract.Position(log, segment.index())));
-                if (entries != null) {
-                    sources.add(new Source(
-                            key.i64("segment"), segment, row, entries.value().orElseThrow()));
-                }
-            }
-        }
-        sources.sort(Comparator.comparingLong(Source::number));
-        return sources;
-    }
-
-    private static Bytes keyOf(String log, long number) {
+    static Bytes keyOf(String log, long number) {
         return CONTRACT.segments().stateKey(new LogContract.SegmentKey(log, number));
     }
 

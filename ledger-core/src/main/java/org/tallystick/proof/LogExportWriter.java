@@ -19,6 +19,9 @@ import org.tallystick.support.Experimental;
 /**
  * Writes an export of a log from proofs, one page at a time, without verifying them. Applications call
  * {@link org.tallystick.api.AppendOnlyLog#export(java.nio.file.Path)}. Not thread-safe.
+ *
+ * <p>Each request is for a query, which finds the next entries and guarantees progress. It also names the keys of the following
+ * segments, which the node proves without decoding them.
  */
 @Experimental
 public final class LogExportWriter {
@@ -29,13 +32,18 @@ public final class LogExportWriter {
     private final ProofSource source;
     private Optional<BlockHeader> previous = Optional.empty();
     private long epoch;
+    private volatile boolean refusesFurtherKeys; // as a gateway of version 0.10 does
 
     /** Supplies proofs of queries, from a node or a gateway. */
     @FunctionalInterface
     @Experimental
     public interface ProofSource {
-        /** Requests a proof that starts in an epoch, and links the blocks at some heights. Does not block. */
-        CompletableFuture<Proof> prove(Query<?> query, long sinceEpoch, long... links);
+        /**
+         * Requests a proof that starts in an epoch, and links the blocks at some heights. Does not block.
+         *
+         * @param furtherKeys state keys of the log contract, which the proof may have besides the query's read set
+         */
+        CompletableFuture<Proof> prove(Query<?> query, List<Bytes> furtherKeys, long sinceEpoch, long... links);
     }
 
     /**
@@ -60,21 +68,23 @@ public final class LogExportWriter {
             throws IOException, InterruptedException, ExecutionException, MalformedException {
         out.write(range.toBytes().toArray());
         long next = start;
-        CompletableFuture<Proof> requested = requestPage(next, end);
+        CompletableFuture<Proof> requested = requestPage(next, end, List.of());
         while (next < end) {
             Proof proof = requested.get();
-            List<ExportPage.Source> segments = ExportPage.sourcesIn(proof, range.log());
-            if (!beginWith(segments, next)) {
+            ProvenSegments proven = new ProvenSegments(proof, range.log());
+            List<ExportPage.Source> segments = proven.sources(next, end);
+            if (segments.isEmpty()) {
                 throw new MalformedException("a proof lacks entry " + next);
             }
             List<Hash> link = previous.stream()
                     .flatMap(block -> proof.links().stream().filter(claim -> claim.height() == block.height()))
                     .flatMap(claim -> claim.path().stream())
                     .toList();
-            next = segments.get(segments.size() - 1).end();
+            ExportPage.Source last = segments.get(segments.size() - 1);
+            next = last.end();
             previous = Optional.of(proof.attested());
             proof.steps().forEach(step -> epoch = step.next().epoch());
-            requested = requestPage(next, end); // the node works on it meanwhile
+            requested = requestPage(next, end, proven.keysFrom(last.number() + 1, end)); // the node works on it meanwhile
             writeFrame(ExportPage.encode(range, proof.attested(), link, segments), out);
             progress.accept(Math.max(0, Math.min(next, range.to()) - range.from()));
         }
@@ -82,24 +92,21 @@ public final class LogExportWriter {
         writeFrame(requested.get().toBytes(), out);
     }
 
-    /** Whether the first segment has an entry, and the others follow without a gap. */
-    private static boolean beginWith(List<ExportPage.Source> segments, long index) {
-        if (segments.isEmpty()) {
-            return false;
-        }
-        ExportPage.Source first = segments.get(0);
-        return first.segment().index() <= index
-                && index < first.end()
-                && segments.get(segments.size() - 1).number() == first.number() + segments.size() - 1;
-    }
-
     /** After the last page comes the proof of the log's size. It starts at the genesis, to suit every verifier. */
-    private CompletableFuture<Proof> requestPage(long next, long end) {
+    private CompletableFuture<Proof> requestPage(long next, long end, List<Bytes> furtherKeys) {
         long[] links = previous.stream().mapToLong(BlockHeader::height).toArray();
-        return next < end
-                ? source.prove(
-                        new LogContract.Read(range.log(), next, (int) Math.min(PAGE_SIZE, end - next)), epoch, links)
-                : source.prove(new LogContract.SizeOf(range.log()), 0, links);
+        if (next >= end) {
+            return source.prove(new LogContract.SizeOf(range.log()), List.of(), 0, links);
+        }
+        Query<?> query = new LogContract.Read(range.log(), next, (int) Math.min(PAGE_SIZE, end - next));
+        long since = epoch;
+        if (end - next <= PAGE_SIZE || furtherKeys.isEmpty() || refusesFurtherKeys) {
+            return source.prove(query, List.of(), since, links);
+        }
+        return source.prove(query, furtherKeys, since, links).exceptionallyCompose(failure -> {
+            refusesFurtherKeys = true;
+            return source.prove(query, List.of(), since, links);
+        });
     }
 
     private static void writeFrame(Bytes frame, OutputStream out) throws IOException {

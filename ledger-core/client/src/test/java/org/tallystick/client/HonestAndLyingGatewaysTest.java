@@ -10,8 +10,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,6 +31,7 @@ import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.governance.Change;
+import org.tallystick.contract.store.Content;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.contract.store.LogContract;
 import org.tallystick.fixtures.Town;
@@ -110,6 +114,42 @@ class HonestAndLyingGatewaysTest extends RemoteFixture {
     }
 
     @Test
+    void anExportAsksForManySegmentsAtOnceUnlessTheGatewayRejectsThat() throws IOException {
+        openWithStores("");
+        for (int i = 0; i < 20; i++) {
+            List<LogContract.NewEntry> entries =
+                    Collections.nCopies(225, new LogContract.NewEntry(Content.of("entry " + i), Optional.empty()));
+            node.account(FAMILY)
+                    .call(new LogContract.AppendAll("orders", entries, Bytes.wrap(new byte[16]), Optional.empty()))
+                    .join();
+        }
+        FaultyProxy proxy = proxy(first);
+        AppendOnlyLog log = connect(proxy.uri()).log("orders");
+        assertThat(exportInPages(log, "new.export")).isEqualTo(3);
+
+        AtomicInteger rejections = new AtomicInteger();
+        proxy.on("query-proofs", request -> {
+            if (WireCodec.readQueryProofRequest(CanonicalReader.of(request.body()))
+                    .furtherKeys()
+                    .isEmpty()) {
+                request.pass();
+            } else {
+                rejections.incrementAndGet();
+                request.respond(400, Bytes.utf8("{\"reason\": \"MALFORMED\", \"detail\": \"surplus bytes\"}"));
+            }
+        });
+        assertThat(exportInPages(log, "old.export")).isEqualTo(10);
+        assertThat(rejections).hasValue(1);
+    }
+
+    private int exportInPages(AppendOnlyLog log, String name) {
+        AtomicInteger pages = new AtomicInteger();
+        log.export(0, Long.MAX_VALUE, directory.resolve(name), (written, total) -> pages.incrementAndGet());
+        assertThat(verify(directory.resolve(name), node.trust()).to()).isEqualTo(4_500);
+        return pages.get();
+    }
+
+    @Test
     void anExportSpansAnEpochChange() {
         openWithStores("");
         append(1_000);
@@ -186,7 +226,7 @@ class HonestAndLyingGatewaysTest extends RemoteFixture {
         List<Hash> recoveries = new ArrayList<>();
         Path file = directory.resolve("orders.export");
 
-        LogExportWriter writer = new LogExportWriter("orders", 0, 1_000, (query, epoch, links) -> {
+        LogExportWriter writer = new LogExportWriter("orders", 0, 1_000, (query, keys, epoch, links) -> {
             if (links.length > 0 && recoveries.isEmpty()) { // between the first two pages
                 recoveries.add(recover());
             }

@@ -50,8 +50,8 @@ final class ExportCases {
 
     private static Bytes export(SampleLedger sample, long from, long to, int margin) throws Exception {
         LogContract contract = new LogContract();
-        LogExportWriter.ProofSource source = (query, epoch, links) -> CompletableFuture.completedFuture(sample.prove(
-                ProofRequest.answer(LogContract.ID, contract.codec().encode(query))
+        LogExportWriter.ProofSource source = (query, keys, epoch, links) -> CompletableFuture.completedFuture(
+                sample.prove(ProofRequest.answer(LogContract.ID, contract.codec().encode(query))
                         .since(epoch)
                         .linking(links)));
         ByteArrayOutputStream out = new ByteArrayOutputStream();

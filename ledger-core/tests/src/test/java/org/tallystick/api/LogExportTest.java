@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -203,6 +204,20 @@ class LogExportTest {
         assertThat(entriesOf(verify(file))).isEqualTo(before);
         assertThat(verify(file).logSize()).isGreaterThan(1_000);
         assertThat(file.toFile().length()).isLessThan(250_000);
+    }
+
+    @Test
+    void aPageHasManySegmentsEvenOfTheLargestSize() {
+        for (int i = 0; i < 80; i++) {
+            appendSegment(Collections.nCopies(250, Content.of(i + "x".repeat(246))));
+        }
+        List<Long> pageEnds = new ArrayList<>();
+        Path file = newFile();
+
+        log.export(100, 19_100, file, (written, total) -> pageEnds.add(100 + written));
+
+        assertThat(pageEnds).containsExactly(750L, 1_500L, 9_500L, 17_500L, 19_100L);
+        assertThat(entriesOf(verify(file))).isEqualTo(stored().subList(100, 19_100));
     }
 
     @Test
