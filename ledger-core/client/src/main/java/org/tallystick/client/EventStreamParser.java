@@ -44,17 +44,25 @@ final class EventStreamParser {
     }
 
     void read(ByteBuffer buffer) throws AttemptFailure {
-        while (buffer.hasRemaining()) {
-            byte next = buffer.get();
-            if (next == '\n') {
+        byte[] bytes = new byte[buffer.remaining()];
+        buffer.get(bytes);
+        int start = 0;
+        for (int end = 0; end < bytes.length; end++) {
+            if (bytes[end] == '\n') {
+                append(bytes, start, end);
                 onLine(line.toString(StandardCharsets.ISO_8859_1));
                 line.reset();
-            } else if (line.size() < MAX_LINE_BYTES) {
-                line.write(next);
-            } else {
-                throw AttemptFailure.invalid("a line of the stream exceeds " + MAX_LINE_BYTES + " bytes");
+                start = end + 1;
             }
         }
+        append(bytes, start, bytes.length);
+    }
+
+    private void append(byte[] bytes, int start, int end) throws AttemptFailure {
+        if (end - start > MAX_LINE_BYTES - line.size()) {
+            throw AttemptFailure.invalid("a line of the stream exceeds " + MAX_LINE_BYTES + " bytes");
+        }
+        line.write(bytes, start, end - start);
     }
 
     /** An error event has no id and is skipped: the stream ends after it, and the next request gets the same error. */
