@@ -84,7 +84,8 @@ public final class LogExportWriter {
             next = last.end();
             previous = Optional.of(proof.attested());
             proof.steps().forEach(step -> epoch = step.next().epoch());
-            requested = requestPage(next, end, proven.keysFrom(last.number() + 1, end)); // the node works on it meanwhile
+            requested =
+                    requestPage(next, end, proven.keysFrom(last.number() + 1, end)); // the node works on it meanwhile
             writeFrame(ExportPage.encode(range, proof.attested(), link, segments), out);
             progress.accept(Math.max(0, Math.min(next, range.to()) - range.from()));
         }

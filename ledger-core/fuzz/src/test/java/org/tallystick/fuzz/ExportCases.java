@@ -50,10 +50,11 @@ final class ExportCases {
 
     private static Bytes export(SampleLedger sample, long from, long to, int margin) throws Exception {
         LogContract contract = new LogContract();
-        LogExportWriter.ProofSource source = (query, keys, epoch, links) -> CompletableFuture.completedFuture(
-                sample.prove(ProofRequest.answer(LogContract.ID, contract.codec().encode(query))
-                        .since(epoch)
-                        .linking(links)));
+        LogExportWriter.ProofSource source =
+                (query, keys, epoch, links) -> CompletableFuture.completedFuture(sample.prove(
+                        ProofRequest.answer(LogContract.ID, contract.codec().encode(query))
+                                .since(epoch)
+                                .linking(links)));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         new LogExportWriter(LOG, from, to, source).write(from - margin, to + margin, out, written -> {});
         return Bytes.wrap(out.toByteArray());

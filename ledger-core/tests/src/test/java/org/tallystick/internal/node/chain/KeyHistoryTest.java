@@ -471,10 +471,19 @@ class KeyHistoryTest {
         KeyWrite removal = new KeyWrite(hashed(2).hash(), Optional.empty(), 1);
 
         replaceWrites(2, new KeyWrite(hashed(1).hash(), Optional.empty(), 0), removal);
-        assertThat(findings()).singleElement().asString().contains("current value of key " + hashed(1).hash());
+        assertThat(findings())
+                .singleElement()
+                .asString()
+                .contains("current value of key " + hashed(1).hash());
 
-        replaceWrites(2, new KeyWrite(hashed(1).hash(), current, 0), new KeyWrite(hashed(2).hash(), other, 1));
-        assertThat(findings()).singleElement().asString().contains("current value of key " + hashed(2).hash());
+        replaceWrites(
+                2,
+                new KeyWrite(hashed(1).hash(), current, 0),
+                new KeyWrite(hashed(2).hash(), other, 1));
+        assertThat(findings())
+                .singleElement()
+                .asString()
+                .contains("current value of key " + hashed(2).hash());
 
         replaceWrites(2, removal);
         assertThat(findings()).singleElement().asString().contains("block 1 differs from the current value");
