@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
         name = "load",
         sortOptions = false,
         description = {
-            "Measures writes and reads through the public API, against another commit, SQLite and etcd.",
+            "Measures public API writes and reads against another commit, SQLite and etcd.",
             "Each scenario starts a new ledger, runs until the JIT has settled, measures in rounds, and checks every"
                     + " value. The two sides of a ratio take turns. The etcd scenarios need etcd on the PATH. With"
                     + " --against, all scenarios take about 30 minutes. The exit code is 1 if a value is wrong or a"
