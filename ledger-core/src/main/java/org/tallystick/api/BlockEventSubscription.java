@@ -6,7 +6,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
-import org.tallystick.internal.common.contract.EventSelector;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.support.internal.ListenerExecutor;

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.tallystick.api.EventSelector;
+import org.tallystick.api.EventSelector.IndexedEvent;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.internal.client.remote.SubjectFilter;
-import org.tallystick.internal.common.contract.EventSelector;
-import org.tallystick.internal.common.contract.EventSelector.IndexedEvent;
 import org.tallystick.model.ContractId;
 
 /**

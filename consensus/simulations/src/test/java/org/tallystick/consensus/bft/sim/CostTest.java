@@ -67,7 +67,7 @@ class CostTest {
     @Test
     @LongRun
     void nothingIsDoneTwice() {
-        int heights = RunLength.of(70, 200);
+        int heights = RunLength.of(140, 200); // enough to absorb the votes for a block in flight at the end
         Counter counter = new Counter();
         SimCrypto crypto = new SimCrypto(SimCrypto.MOCK.signers(), counter);
         SimCluster.Shape shape = new SimCluster.Shape(NODES, 0, 0, List.of(), Parameters.DEFAULT, "bft");

@@ -1,4 +1,4 @@
-package org.tallystick.internal.common.contract;
+package org.tallystick.api;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -7,11 +7,13 @@ import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Receipt;
+import org.tallystick.support.Experimental;
 
 /**
  * A block listener that needs only the events of one type. A node calls these methods instead of passing it whole blocks, one call
  * at a time and in order.
  */
+@Experimental
 public interface EventSelector {
     /** An event, with its index among all events of its block. */
     record IndexedEvent(int index, ContractEvent event, Receipt receipt) {
@@ -31,8 +33,10 @@ public interface EventSelector {
         }
     }
 
+    /** The contract that emits the events. */
     ContractId contract();
 
+    /** The name of their record. */
     String eventName();
 
     /** Returns the consumer of the events, which may need only those of one log or store. */
