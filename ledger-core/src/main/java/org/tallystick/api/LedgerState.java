@@ -75,11 +75,9 @@ public interface LedgerState extends ContractCodecs, QueryClient {
      * whatever access control the query applies.
      *
      * @param request made by {@link ProofRequest#answer}
-     * @param furtherKeys are proven too, for a verifier whose version of the contract reads them
      */
     @Experimental
-    default CompletableFuture<ProvenQuery> proveQuery(
-            AccountId reader, ProofRequest request, List<ProofRequest.Subject.ValueOf> furtherKeys) {
+    default CompletableFuture<ProvenQuery> proveQuery(AccountId reader, ProofRequest request) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("only a node proves a reader's query"));
     }
 

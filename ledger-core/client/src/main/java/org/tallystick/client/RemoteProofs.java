@@ -350,8 +350,7 @@ final class RemoteProofs {
     }
 
     private static Bytes encode(ProofRequest request) {
-        return WireCodec.encode(
-                out -> WireCodec.write(new WireCodec.QueryProofRequest(request, request.furtherKeys()), out));
+        return WireCodec.encode(out -> WireCodec.write(request, out));
     }
 
     CompletableFuture<Verified> proveAndVerify(ProofRequest request) {

@@ -137,7 +137,7 @@ final class RemoteQueries {
             mismatch = Optional.empty();
             LinkedRequest linked =
                     proofs.link(ProofRequest.answer(codec.id(), encoded).since(proofs.firstEpoch()));
-            WireCodec.QueryProofRequest request = new WireCodec.QueryProofRequest(linked.request(), furtherKeys);
+            ProofRequest request = linked.request().including(furtherKeys);
             GatewayCall<Response> call = GatewayCall.post(
                             "query-proofs",
                             WireCodec.encode(out -> WireCodec.write(request, out)),

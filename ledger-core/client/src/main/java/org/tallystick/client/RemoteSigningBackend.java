@@ -114,7 +114,7 @@ final class RemoteSigningBackend implements SigningBackend {
         return session.settings().lanes();
     }
 
-    /** Every read counts against the gateway's rate limit, so a busy lane continues from its last receipt instead. */
+    /** A read costs a round trip, so a busy lane continues from its last receipt instead. */
     @Override
     public CompletableFuture<Long> nextSequence(AccountId account, int lane) {
         LaneId id = new LaneId(account, lane);

@@ -95,8 +95,7 @@ class HonestAndLyingGatewaysTest extends RemoteFixture {
         FaultyProxy liar = proxy(first);
         LogContract logs = new LogContract();
         liar.on("query-proofs", request -> {
-            ProofRequest wanted = WireCodec.readQueryProofRequest(CanonicalReader.of(request.body()))
-                    .proof();
+            ProofRequest wanted = WireCodec.readQueryProofRequest(CanonicalReader.of(request.body()));
             if (logs.codec().query(((ProofRequest.Subject.AnswerTo) wanted.subject()).query())
                     instanceof LogContract.Read) {
                 ProofResult other =

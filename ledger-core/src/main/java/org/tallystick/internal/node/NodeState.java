@@ -107,13 +107,11 @@ final class NodeState implements LedgerState {
     }
 
     @Override
-    public CompletableFuture<ProvenQuery> proveQuery(
-            AccountId reader, ProofRequest request, List<ProofRequest.Subject.ValueOf> furtherKeys) {
+    public CompletableFuture<ProvenQuery> proveQuery(AccountId reader, ProofRequest request) {
         if (!(request.subject() instanceof ProofRequest.Subject.AnswerTo)) {
             throw new IllegalArgumentException("the request is not for the answer to a query: " + request);
         }
-        List<ProofRequest.Subject.ValueOf> keys = List.copyOf(furtherKeys);
-        return requests.readLatest(node -> node.queries().proveQuery(reader, request, keys));
+        return requests.readLatest(node -> node.queries().proveQuery(reader, request));
     }
 
     @Override

@@ -112,13 +112,6 @@ public final class WireCodec {
      */
     public record SubmitAnswer(SubmitResult result, Optional<Proof> proof) {}
 
-    /**
-     * A request for the proof of a query.
-     *
-     * @param furtherKeys to prove besides the read set; a gateway of version 0.10 accepts none
-     */
-    public record QueryProofRequest(ProofRequest proof, List<Subject.ValueOf> furtherKeys) {}
-
     /** A call whose fee is to be estimated. */
     public record QuotedCall(AccountId sender, ContractId contract, Bytes call) {}
 
@@ -384,24 +377,21 @@ public final class WireCodec {
         write(request.subject(), out);
         out.u64(request.sinceEpoch()).u8(request.links().size());
         request.links().forEach(out::u64);
-    }
-
-    public static ProofRequest readProofRequest(CanonicalReader in) throws MalformedException {
-        return new ProofRequest(readSubject(in), in.u64("epoch"), in.list(in.u8("links"), link -> link.u64("link")));
-    }
-
-    public static void write(QueryProofRequest request, CanonicalWriter out) {
-        write(request.proof(), out);
         if (!request.furtherKeys().isEmpty()) {
             out.u32(request.furtherKeys().size());
             request.furtherKeys().forEach(key -> writeKey(key, out));
         }
     }
 
-    public static QueryProofRequest readQueryProofRequest(CanonicalReader in) throws MalformedException {
+    public static ProofRequest readProofRequest(CanonicalReader in) throws MalformedException {
+        return new ProofRequest(readSubject(in), in.u64("epoch"), in.list(in.u8("links"), link -> link.u64("link")));
+    }
+
+    /** Like {@link #readProofRequest}, for a body that may end with further keys. */
+    public static ProofRequest readQueryProofRequest(CanonicalReader in) throws MalformedException {
         ProofRequest proof = readProofRequest(in);
         int count = in.remaining() == 0 ? 0 : in.u32("number of keys", MAX_FURTHER_KEYS);
-        return new QueryProofRequest(proof, in.list(count, WireCodec::readKey));
+        return proof.including(in.list(count, WireCodec::readKey));
     }
 
     private static void writeKey(Subject.ValueOf value, CanonicalWriter out) {

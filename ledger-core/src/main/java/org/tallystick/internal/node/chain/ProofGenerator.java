@@ -71,9 +71,8 @@ public final class ProofGenerator {
             ChainView view,
             ContractSet contracts,
             AccountId reader,
-            ProofRequest request,
-            List<Subject.ValueOf> furtherKeys) {
-        return new ProofGenerator(view, contracts).queryProof(request, Optional.of(reader), furtherKeys);
+            ProofRequest request) {
+        return new ProofGenerator(view, contracts).queryProof(request, Optional.of(reader));
     }
 
     /** Proves values of the latest state. The request supplies the epoch and the links. */
@@ -132,7 +131,7 @@ public final class ProofGenerator {
         } else if (what instanceof Subject.ValueOf value) {
             return values(request, List.of(keyOf(value)));
         } else if (what instanceof Subject.AnswerTo) {
-            return queryProof(request, Optional.empty(), request.furtherKeys()).proof();
+            return queryProof(request, Optional.empty()).proof();
         } else if (what instanceof Subject.SchemasAt schemas) {
             return schemas.height() > head ? notFinalYet(schemas.height()) : values(request, keysOf(schemas));
         } else if (what instanceof Subject.HistoryOf older) {
@@ -257,7 +256,7 @@ public final class ProofGenerator {
     }
 
     /** Proves the read set of a query, even if the query reverts. */
-    private ProvenQuery queryProof(ProofRequest request, Optional<AccountId> asReader, List<Subject.ValueOf> further) {
+    private ProvenQuery queryProof(ProofRequest request, Optional<AccountId> asReader) {
         Subject.AnswerTo wanted = (Subject.AnswerTo) request.subject();
         Contract<?> contract = contracts
                 .find(wanted.contract())
@@ -275,7 +274,7 @@ public final class ProofGenerator {
             keys.clear();
             result = runner.run(
                     contract.id(), candidates.next(), recording, view.head().ref());
-            further.forEach(value -> keys.add(keyOf(value)));
+            request.furtherKeys().forEach(value -> keys.add(keyOf(value)));
         } while (!fits(request, keys.size()) && candidates.hasNext());
         if (fits(request, keys.size())
                 && result instanceof QueryResult.Reverted stopped

@@ -325,11 +325,10 @@ public final class QueryService {
     }
 
     /** Runs a query for a reader, and proves its read set and the further keys. */
-    public CompletableFuture<ProvenQuery> proveQuery(
-            AccountId reader, ProofRequest request, List<ProofRequest.Subject.ValueOf> furtherKeys) {
+    public CompletableFuture<ProvenQuery> proveQuery(AccountId reader, ProofRequest request) {
         return read(contractQueries, () -> {
             try (ChainView view = chain.view()) {
-                return ProofGenerator.proveQuery(view, contracts.reading(view.head()), reader, request, furtherKeys);
+                return ProofGenerator.proveQuery(view, contracts.reading(view.head()), reader, request);
             }
         });
     }

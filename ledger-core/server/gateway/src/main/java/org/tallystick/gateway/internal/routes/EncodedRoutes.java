@@ -348,9 +348,9 @@ public final class EncodedRoutes {
     /** The proof discloses all that the query has read, so the client needs the scope of each namespace in it. */
     private Bytes proveQuery(AuthorizedRequest request)
             throws MalformedException, InterruptedException, ExecutionException {
-        WireCodec.QueryProofRequest wanted =
+        ProofRequest wanted =
                 CanonicalReader.whole(request.takeBytes(), "request", WireCodec::readQueryProofRequest);
-        if (!(wanted.proof().subject() instanceof Subject.AnswerTo answer)) {
+        if (!(wanted.subject() instanceof Subject.AnswerTo answer)) {
             throw HttpProblem.malformed("send other proof requests to " + PREFIX + "proofs");
         }
         String contract = answer.contract().name();
@@ -366,7 +366,7 @@ public final class EncodedRoutes {
         String kind = "proof of a query of " + contract + nameOf(answer);
         if (request.head().headers().find(WireCodec.WITH_RESULT_HEADER).isEmpty()) {
             ProofResult result =
-                    deadline.await(kind, () -> ledger.prove(wanted.proof().including(wanted.furtherKeys())));
+                    deadline.await(kind, () -> ledger.prove(wanted));
             requireNamespaces(request, namespacesIn(result), allowed);
             return proofBody(result);
         }
@@ -391,13 +391,13 @@ public final class EncodedRoutes {
         }
     }
 
-    private ProvenQuery proveAsReader(AuthorizedRequest request, String kind, WireCodec.QueryProofRequest wanted)
+    private ProvenQuery proveAsReader(AuthorizedRequest request, String kind, ProofRequest wanted)
             throws InterruptedException, ExecutionException {
         try {
             return deadline.await(
                     kind,
                     () -> ledger.state()
-                            .proveQuery(request.readerForContracts(), wanted.proof(), wanted.furtherKeys()));
+                            .proveQuery(request.readerForContracts(), wanted));
         } catch (HttpProblem problem) {
             QueryResult.Reverted timeout = asRevert(problem);
             return new ProvenQuery(new ProofResult.Unknown(timeout.message()), timeout);
