@@ -1,16 +1,21 @@
 package org.tallystick.internal.execution;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Payer;
 import org.tallystick.contract.Payer.Purpose;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.internal.execution.state.StateReads;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Transaction;
+import org.tallystick.schema.ContractSchema;
 
 /** A stopper's calls that pause or resume a contract have reserved capacity. */
 final class AccessCallRules implements SystemCallRules {
     private static final CallNames PAUSE_CALLS = CallNames.of(AccessContract.Stop.class, AccessContract.Resume.class);
+    private static final Set<String> ROLE_TABLES = Set.of("holders", "admins", "bases");
 
     @Override
     public Optional<Payer> reservedPayer(Transaction body, StateReads state, long time, PayerResolver payers) {
@@ -24,6 +29,16 @@ final class AccessCallRules implements SystemCallRules {
                 .filter(name -> !name.contains("/")) // a role covers any number of sub-scopes
                 .filter(name -> payers.hasRole(body.sender(), AccessContract.STOPPER, name, state, time))
                 .map(name -> new Payer(Purpose.STOP, name, Optional.empty()));
+    }
+
+    /** Whether a state key of the contract belongs to a role, and not to an emergency stop or a recorded action. */
+    static boolean isOfRole(Bytes key) {
+        List<ContractSchema.Table> tables =
+                BuiltInContracts.access().codec().schema().tables();
+        int number = key.get(0);
+        return number >= 1
+                && number <= tables.size()
+                && ROLE_TABLES.contains(tables.get(number - 1).name());
     }
 
     /** Without members, only the call identifies the organisation that its sender represents. */

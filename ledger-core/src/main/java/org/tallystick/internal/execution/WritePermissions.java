@@ -64,7 +64,7 @@ public final class WritePermissions {
     public static boolean changesPermissions(BlockState block) {
         for (HashedKey changed : block.changes().keySet()) {
             StateKey key = changed.key();
-            if (key.space().equals(AccessContract.ID.name())
+            if ((key.space().equals(AccessContract.ID.name()) && AccessCallRules.isOfRole(key.key()))
                     || (key.space().equals(MembersContract.ID.name()) && !QuotaState.isUsage(key.key()))) {
                 return true;
             }

@@ -369,6 +369,24 @@ class GatewaySharesTest extends GatewayFixture {
     }
 
     @Test
+    void aStopperCannotMakeEveryReaderSignInAgain() {
+        open();
+        AccessContract.Holder role = new AccessContract.Holder(AccessContract.STOPPER, Town.id(FAMILY), "delft");
+        Town.decide(ledger, new AccessContract.Grant(role, AccessContract.Terms.UNLIMITED));
+        long granted = ledger.state().permissionsHeight();
+        AccessContract.Veto veto = new AccessContract.Veto("grants", "delft");
+        AccessContract.Halt halt =
+                new AccessContract.Halt("", "leak", ledger.head().timestamp().plusSeconds(3_600));
+
+        ledger.account(FAMILY).call(new AccessContract.Stop(veto, halt)).join();
+        ledger.account(FAMILY).call(new AccessContract.Resume(veto)).join();
+        assertThat(ledger.state().permissionsHeight()).isPositive().isEqualTo(granted);
+
+        Town.decide(ledger, new AccessContract.Revoke(role));
+        assertThat(ledger.state().permissionsHeight()).isGreaterThan(granted);
+    }
+
+    @Test
     void anAddressWithoutBudgetStillLetsAGovernorSignInAndUrgentCallsThrough() throws Exception {
         gateway.limits(new GatewayLimits(100, 1, NEVER)).publicScope("client");
         open();
