@@ -132,19 +132,22 @@ final class HttpTransport implements AutoCloseable {
         long startedAtNanos = runtime.nanoTime();
         CompletableFuture<HttpResponse<T>> sent = http.sendAsync(request, handler); // its stages pass on a cancellation
         var unused = received.thenRun(() -> sent.complete(null));
-        CompletableFuture<HttpResponse<T>> exchange = sent.exceptionallyAsync(
-                failure -> {
-                    Throwable cause = Throwables.unwrap(failure);
-                    if (AttemptFailure.isUnconnected(cause)
-                            || (cause instanceof IOException && addresses.hasDetour(request.uri()))) {
-                        addresses.onFailure(request.uri(), startedAtNanos);
-                    }
-                    throw new CompletionException(cause);
-                },
-                blocking);
+        // Not exceptionallyAsync, which changes threads after a success too.
+        CompletableFuture<HttpResponse<T>> exchange =
+                sent.exceptionallyCompose(failure -> CompletableFuture.supplyAsync(
+                        () -> failOver(request, startedAtNanos, Throwables.unwrap(failure)), blocking));
         exchanges.add(exchange);
         exchange.whenCompleteAsync((response, failure) -> forget(exchange), executor);
         return exchange;
+    }
+
+    /** Lets later requests try another address, if this one's is at fault. Blocks, and always throws the cause. */
+    private <T> T failOver(HttpRequest request, long startedAtNanos, Throwable cause) {
+        if (AttemptFailure.isUnconnected(cause)
+                || (cause instanceof IOException && addresses.hasDetour(request.uri()))) {
+            addresses.onFailure(request.uri(), startedAtNanos);
+        }
+        throw new CompletionException(cause);
     }
 
     private synchronized void forget(CompletableFuture<?> exchange) {

@@ -68,10 +68,7 @@ public final class ProofGenerator {
 
     /** Runs the query of a request for a reader, and proves its read set and the further keys. */
     public static ProvenQuery proveQuery(
-            ChainView view,
-            ContractSet contracts,
-            AccountId reader,
-            ProofRequest request) {
+            ChainView view, ContractSet contracts, AccountId reader, ProofRequest request) {
         return new ProofGenerator(view, contracts).queryProof(request, Optional.of(reader));
     }
 

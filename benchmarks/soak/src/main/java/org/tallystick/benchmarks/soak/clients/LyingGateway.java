@@ -172,8 +172,7 @@ final class LyingGateway implements AutoCloseable {
     }
 
     private void onProofRequest(HttpExchange exchange, Bytes body) throws IOException, MalformedException {
-        ProofRequest request =
-                WireCodec.readQueryProofRequest(CanonicalReader.of(body));
+        ProofRequest request = WireCodec.readQueryProofRequest(CanonicalReader.of(body));
         HttpResponse<byte[]> response = forward(exchange, body);
         Optional<ReadForger.ProofResponse> genuine = proofIn(response);
         ReadForger.Prover prover =

@@ -348,8 +348,7 @@ public final class EncodedRoutes {
     /** The proof discloses all that the query has read, so the client needs the scope of each namespace in it. */
     private Bytes proveQuery(AuthorizedRequest request)
             throws MalformedException, InterruptedException, ExecutionException {
-        ProofRequest wanted =
-                CanonicalReader.whole(request.takeBytes(), "request", WireCodec::readQueryProofRequest);
+        ProofRequest wanted = CanonicalReader.whole(request.takeBytes(), "request", WireCodec::readQueryProofRequest);
         if (!(wanted.subject() instanceof Subject.AnswerTo answer)) {
             throw HttpProblem.malformed("send other proof requests to " + PREFIX + "proofs");
         }
@@ -365,8 +364,7 @@ public final class EncodedRoutes {
         }
         String kind = "proof of a query of " + contract + nameOf(answer);
         if (request.head().headers().find(WireCodec.WITH_RESULT_HEADER).isEmpty()) {
-            ProofResult result =
-                    deadline.await(kind, () -> ledger.prove(wanted));
+            ProofResult result = deadline.await(kind, () -> ledger.prove(wanted));
             requireNamespaces(request, namespacesIn(result), allowed);
             return proofBody(result);
         }
@@ -394,10 +392,7 @@ public final class EncodedRoutes {
     private ProvenQuery proveAsReader(AuthorizedRequest request, String kind, ProofRequest wanted)
             throws InterruptedException, ExecutionException {
         try {
-            return deadline.await(
-                    kind,
-                    () -> ledger.state()
-                            .proveQuery(request.readerForContracts(), wanted));
+            return deadline.await(kind, () -> ledger.state().proveQuery(request.readerForContracts(), wanted));
         } catch (HttpProblem problem) {
             QueryResult.Reverted timeout = asRevert(problem);
             return new ProvenQuery(new ProofResult.Unknown(timeout.message()), timeout);

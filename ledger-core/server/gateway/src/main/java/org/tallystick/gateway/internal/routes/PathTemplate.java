@@ -13,9 +13,12 @@ public final class PathTemplate {
     private static final String REST = "...}";
 
     private final List<String> segments;
+    private final boolean takesRest;
 
     public PathTemplate(String text) {
         this.segments = segmentsOf(text);
+        this.takesRest =
+                !segments.isEmpty() && segments.get(segments.size() - 1).endsWith(REST);
     }
 
     /** Trailing slashes are ignored. */
@@ -25,7 +28,7 @@ public final class PathTemplate {
 
     /** Whether a path, given as its segments, matches this template. */
     boolean matches(List<String> path) {
-        if (path.size() < segments.size() || (path.size() > segments.size() && !takesRest())) {
+        if (path.size() < segments.size() || (path.size() > segments.size() && !takesRest)) {
             return false;
         }
         for (int i = 0; i < segments.size(); i++) {
@@ -68,10 +71,6 @@ public final class PathTemplate {
     /** This template with a fixed value in place of one parameter. */
     public PathTemplate with(String parameter, String value) {
         return new PathTemplate(toString().replace("{" + parameter + "}", value));
-    }
-
-    private boolean takesRest() {
-        return !segments.isEmpty() && segments.get(segments.size() - 1).endsWith(REST);
     }
 
     private static boolean isParameter(String segment) {
