@@ -139,26 +139,14 @@ public final class StateRows {
                 return null;
             }
             byte[] record = record(store, hashed, row);
-            if (record == row || (record != null && matches(row, record))) {
+            if (record == row) {
                 return value(key, record);
+            } else if (record != null && matches(row, record)) {
+                int start = StateRecords.valueAt(record); // valid, since the value has a hash
+                return Bytes.wrap(record).view(start, record.length - start);
             }
         }
         throw corrupt(key, null);
-    }
-
-    /** Like {@link #read}, for a store that does not change. It neither hashes nor copies a large value. */
-    public static Bytes readSnapshot(StoreReader snapshot, HashedKey key) {
-        byte[] hashed = key.hash().toArray();
-        byte[] row = snapshot.get(ColumnFamily.STATE, hashed);
-        if (row == null || !isReference(row)) {
-            return row == null ? null : value(key, row);
-        }
-        byte[] record = record(snapshot, hashed, row);
-        int start = record == null ? -1 : StateRecords.valueAt(record);
-        if (start < 0) {
-            throw corrupt(key, null);
-        }
-        return Bytes.wrap(record).view(start, record.length - start);
     }
 
     private static boolean matches(byte[] row, byte[] record) {

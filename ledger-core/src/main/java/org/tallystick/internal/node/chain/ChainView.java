@@ -19,7 +19,7 @@ import org.tallystick.spi.storage.LedgerStore;
 public record ChainView(LedgerStore.Snapshot snapshot, BlockState head, long lowest) implements AutoCloseable {
     /** Reads a state value as of the last final block. */
     public Bytes state(HashedKey key) {
-        return StateRows.readSnapshot(snapshot, key);
+        return StateRows.read(snapshot, key);
     }
 
     /** Returns the first height at or above the given one whose post-state is neither pruned nor skipped by a snapshot. */

@@ -14,6 +14,7 @@ import org.tallystick.internal.execution.state.HashedKey;
 import org.tallystick.internal.execution.state.StateKey;
 import org.tallystick.internal.execution.state.StateRecords;
 import org.tallystick.internal.execution.state.StateRows;
+import org.tallystick.internal.node.chain.ChainView;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.ColumnFamily;
@@ -136,18 +137,18 @@ class StateRowsTest {
     }
 
     @Test
-    void aSnapshotHasSmallAndLargeValuesAndReportsAMissingOne() {
+    void aViewReportsALargeValueThatDoesNotMatchItsHash() {
         put(key(1), value(2_000, 1));
-        put(key(2), value(10, 2));
+        byte[] hashed = key(1).hash().toArray();
+        byte[] record = store.get(ColumnFamily.LARGE_VALUES, hashed).clone();
+        record[record.length - 1] ^= 1;
+        store.commit(new WriteBatch().put(ColumnFamily.LARGE_VALUES, hashed, record));
 
-        assertThat(StateRows.readSnapshot(store, key(1))).isEqualTo(value(2_000, 1));
-        assertThat(StateRows.readSnapshot(store, key(2))).isEqualTo(value(10, 2));
-        assertThat(StateRows.readSnapshot(store, key(3))).isNull();
-        store.commit(
-                new WriteBatch().delete(ColumnFamily.LARGE_VALUES, key(1).hash().toArray()));
-        assertThatThrownBy(() -> StateRows.readSnapshot(store, key(1)))
-                .isInstanceOfSatisfying(
-                        StorageException.class, e -> assertThat(e.kind()).isEqualTo(StorageException.Kind.CORRUPT));
+        try (ChainView view = new ChainView(store.snapshot(), null, 0)) {
+            assertThatThrownBy(() -> view.state(key(1)))
+                    .isInstanceOfSatisfying(
+                            StorageException.class, e -> assertThat(e.kind()).isEqualTo(StorageException.Kind.CORRUPT));
+        }
     }
 
     /** Transactions are admitted, and so read, while blocks are written. */
