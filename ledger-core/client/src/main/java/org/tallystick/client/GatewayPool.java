@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.tallystick.client.GatewayCall.ResponseContext;
@@ -42,6 +43,13 @@ final class GatewayPool {
     enum IfStale {
         FAIL,
         PROCEED
+    }
+
+    /** A gateway's result that stands unless another gateway has a better one. */
+    record Inconclusive<T>(GatewayEndpoint gateway, T value) {
+        <U> Inconclusive<U> map(Function<T, U> mapper) {
+            return new Inconclusive<>(gateway, mapper.apply(value));
+        }
     }
 
     private final ClientSettings settings;
@@ -78,7 +86,15 @@ final class GatewayPool {
      * starts after the timeout, which includes the wait for the limiter.
      */
     <T> CompletableFuture<T> execute(GatewayCall<T> call, IfStale ifStale, RequestLimiter limiter) {
+        return execute(call, ifStale, limiter, Optional.empty());
+    }
+
+    /** Like the other {@code execute}. It does not ask the gateway of an earlier, inconclusive result again. */
+    <T> CompletableFuture<T> execute(
+            GatewayCall<T> call, IfStale ifStale, RequestLimiter limiter, Optional<Inconclusive<T>> earlier) {
         Attempts<T> attempts = new Attempts<>(call, ifStale);
+        earlier.ifPresent(result ->
+                attempts.onInconclusive(result.gateway(), new DecodedResponse<>(result.value(), Optional.empty())));
         limiter.run(attempts::next, attempts.result);
         return attempts.result;
     }
@@ -379,9 +395,13 @@ final class GatewayPool {
             if (call.isConclusive().test(response.value())) {
                 complete(response);
             } else {
-                excluded.add(gateway);
-                fallback = fallback.or(() -> Optional.of(response));
+                onInconclusive(gateway, response);
             }
+        }
+
+        private void onInconclusive(GatewayEndpoint gateway, DecodedResponse<T> response) {
+            excluded.add(gateway);
+            fallback = fallback.or(() -> Optional.of(response));
         }
 
         /** Only a response that is valid as a whole, and is used, affects later requests. */

@@ -2,6 +2,7 @@ package org.tallystick.client;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -106,7 +107,13 @@ final class GatewaySession implements AutoCloseable {
 
     /** Runs a request that does not wait for a block. The future is internal: see {@link #forApplication}. */
     <T> CompletableFuture<T> read(GatewayCall<T> call) {
-        return read(call, settings.allowsStaleReads() ? IfStale.PROCEED : IfStale.FAIL);
+        return read(call, Optional.empty());
+    }
+
+    /** Like the other {@code read}, if one gateway may have responded already. */
+    <T> CompletableFuture<T> read(GatewayCall<T> call, Optional<GatewayPool.Inconclusive<T>> earlier) {
+        IfStale ifStale = settings.allowsStaleReads() ? IfStale.PROCEED : IfStale.FAIL;
+        return pool.execute(call, ifStale, reads, earlier).thenCompose(this::afterRefresh);
     }
 
     /** Like the other {@code read}. What never changes, or only prepares a write, may come from a node that is out of sync. */

@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.api.QueryBatch;
 import org.tallystick.api.QueryResult;
+import org.tallystick.client.GatewayPool.Inconclusive;
 import org.tallystick.client.RemoteProofs.CheckedProof;
 import org.tallystick.client.RemoteProofs.LinkedRequest;
 import org.tallystick.contract.Query;
@@ -42,16 +42,28 @@ final class QueryBatcher {
     private final AtomicInteger pending = new AtomicInteger();
     private volatile long pausedUntilNanos;
 
-    /** @param result empty if the query must be sent alone */
-    private record Part(
-            ContractId contract, Query<?> query, Bytes encoded, CompletableFuture<Optional<QueryResult>> result) {
+    /** Starts a request for one query. */
+    interface SingleQuery {
+        /** @param aborted the gateway that has aborted it in a batch; it penalises each run, so it is not asked again */
+        CompletableFuture<QueryResult> send(Optional<Inconclusive<QueryResult.Reverted>> aborted);
+    }
+
+    /** @param next completes with the step that gives the query's result */
+    private record Part(ContractId contract, Query<?> query, Bytes encoded, CompletableFuture<NextStep> next) {
         void sendAlone() {
-            result.complete(Optional.empty());
+            next.complete(NextStep.ALONE);
         }
     }
 
+    private interface NextStep {
+        NextStep ALONE = single -> single.send(Optional.empty());
+
+        CompletableFuture<QueryResult> take(SingleQuery single);
+    }
+
     /** A valid response, and the verdict on its proof. */
-    private record Response(List<Optional<QueryResult>> results, Optional<CheckedProof> proof) {}
+    private record Response(
+            GatewayEndpoint gateway, List<Optional<QueryResult>> results, Optional<CheckedProof> proof) {}
 
     QueryBatcher(GatewaySession session, RemoteProofs proofs, OwnContracts contracts) {
         this.session = session;
@@ -61,26 +73,20 @@ final class QueryBatcher {
         this.pausedUntilNanos = session.runtime().nanoTime();
     }
 
-    /**
-     * Runs a query. That of an idle client leaves at once.
-     *
-     * @param alone starts a request for this query only
-     */
-    CompletableFuture<QueryResult> run(
-            ContractId contract, Query<?> query, Bytes encoded, Supplier<CompletableFuture<QueryResult>> alone) {
+    /** Runs a query. That of an idle client leaves at once. */
+    CompletableFuture<QueryResult> run(ContractId contract, Query<?> query, Bytes encoded, SingleQuery single) {
         int earlier = pending.getAndIncrement();
-        CompletableFuture<Optional<QueryResult>> shared = new CompletableFuture<>();
+        CompletableFuture<NextStep> shared = new CompletableFuture<>();
         if (earlier >= RequestLimiter.MAX_WAITING) {
             shared.completeExceptionally(RequestLimiter.full());
         } else if ((earlier == 0 && !ready.wereSeveral())
                 || isPaused()
                 || QueryReplay.shorterPage(query).isPresent()) {
-            shared.complete(Optional.empty()); // a long page needs a proof to itself
+            shared.complete(NextStep.ALONE); // a long page needs a proof to itself
         } else {
             ready.add(new Part(contract, query, encoded, shared));
         }
-        return shared.thenCompose(
-                        result -> result.map(CompletableFuture::completedFuture).orElseGet(alone))
+        return shared.thenCompose(next -> next.take(single))
                 .whenComplete((result, failure) -> pending.decrementAndGet());
     }
 
@@ -113,7 +119,7 @@ final class QueryBatcher {
         if (failure == null) {
             sendAll(batch.subList(served, batch.size()), served);
         } else if (Throwables.unwrap(failure) instanceof GatewayException outage && outage.isRetryable()) {
-            batch.forEach(part -> part.result().completeExceptionally(outage));
+            batch.forEach(part -> part.next().completeExceptionally(outage));
         } else {
             pausedUntilNanos = session.runtime().nanoTime() + PAUSE_NANOS;
             batch.forEach(Part::sendAlone);
@@ -123,7 +129,7 @@ final class QueryBatcher {
     /** Completes with the number of queries that the gateway has served. */
     private CompletableFuture<Integer> sendUnverified(List<Part> batch) {
         return session.read(call(batch, Optional.empty())).thenApply(response -> {
-            complete(batch, response, (query, reported) -> Optional.of(reported).filter(RemoteQueries::isConclusive));
+            complete(batch, response, (query, reported) -> Optional.of(reported));
             return response.results().size();
         });
     }
@@ -158,14 +164,21 @@ final class QueryBatcher {
     /** @param accepted returns the result of a query, given the reported one; empty if that is not good enough */
     private static void complete(
             List<Part> batch, Response response, BiFunction<Query<?>, QueryResult, Optional<QueryResult>> accepted) {
-        List<Optional<QueryResult>> results = new ArrayList<>();
+        List<NextStep> steps = new ArrayList<>();
         for (Optional<QueryResult> reported : response.results()) {
-            Query<?> query = batch.get(results.size()).query();
-            results.add(reported.flatMap(result -> accepted.apply(query, result)));
+            Query<?> query = batch.get(steps.size()).query();
+            if (reported.isPresent() && RemoteQueries.isAborted(reported.get())) {
+                var aborted = new Inconclusive<>(response.gateway(), (QueryResult.Reverted) reported.get());
+                steps.add(single -> single.send(Optional.of(aborted)));
+            } else {
+                steps.add(reported.flatMap(result -> accepted.apply(query, result))
+                        .<NextStep>map(result -> single -> CompletableFuture.completedFuture(result))
+                        .orElse(NextStep.ALONE));
+            }
         }
         // Together, so that the queries which their callbacks start are ready together too.
-        for (int index = 0; index < results.size(); index++) {
-            batch.get(index).result().complete(results.get(index));
+        for (int index = 0; index < steps.size(); index++) {
+            batch.get(index).next().complete(steps.get(index));
         }
     }
 
@@ -178,10 +191,13 @@ final class QueryBatcher {
         return GatewayCall.post(path, body, (in, context) -> {
                     QueryBatch response = QueryBatchCodec.readResponse(in, batch.size());
                     if (linked.isEmpty() || response.proof().isEmpty()) {
-                        return new Response(response.results(), Optional.empty());
+                        return new Response(context.gateway(), response.results(), Optional.empty());
                     }
                     ProofResult proof = new ProofResult.Created(response.proof().get());
-                    return new Response(response.results(), Optional.of(proofs.check(proof, linked.get(), context)));
+                    return new Response(
+                            context.gateway(),
+                            response.results(),
+                            Optional.of(proofs.check(proof, linked.get(), context)));
                 })
                 .large();
     }

@@ -14,6 +14,7 @@ import org.tallystick.api.ProofRequest.Subject;
 import org.tallystick.api.ProofResult;
 import org.tallystick.api.QueryResult;
 import org.tallystick.client.GatewayCall.ResponseContext;
+import org.tallystick.client.GatewayPool.Inconclusive;
 import org.tallystick.client.RemoteProofs.CheckedProof;
 import org.tallystick.client.RemoteProofs.LinkedRequest;
 import org.tallystick.codec.CanonicalReader;
@@ -56,7 +57,15 @@ final class RemoteQueries {
      * @param replay empty if no state is proven
      * @param hasResult false if the gateway, of version 0.10, has not reported its own result
      */
-    private record Response(CheckedProof proof, Optional<QueryReplay> replay, boolean hasResult) {}
+    private record Response(CheckedProof proof, Optional<QueryReplay> replay, boolean hasResult) {
+        /** What a gateway responds if it aborts the query. */
+        static Response ofAborted(QueryResult.Reverted result) {
+            return new Response(
+                    new CheckedProof(new ProofResult.Unknown(result.message()), Optional.empty()),
+                    Optional.empty(),
+                    true);
+        }
+    }
 
     RemoteQueries(GatewaySession session, RemoteProofs proofs, DiscoveredCodecs codecs, OwnContracts contracts) {
         this.session = session;
@@ -91,9 +100,10 @@ final class RemoteQueries {
     }
 
     /** A gateway also reports a query that is too slow as out of resources, and another may be faster. */
-    static boolean isConclusive(QueryResult result) {
-        return !(result instanceof QueryResult.Reverted reverted
-                && reverted.code().equals("out-of-resources"));
+    static boolean isAborted(QueryResult result) {
+        return result instanceof QueryResult.Reverted reverted
+                && reverted.code().equals("out-of-resources")
+                && reverted.reason().isEmpty();
     }
 
     private static GatewayException unprovable(String why, boolean isRetryable) {
@@ -118,8 +128,14 @@ final class RemoteQueries {
         }
 
         CompletableFuture<QueryResult> unverified() {
-            return session.read(plainCall((in, context) -> WireCodec.readQueryResult(in))
-                    .conclusiveIf(RemoteQueries::isConclusive));
+            return unverified(Optional.empty());
+        }
+
+        CompletableFuture<QueryResult> unverified(Optional<Inconclusive<QueryResult.Reverted>> aborted) {
+            return session.read(
+                    plainCall((in, context) -> WireCodec.readQueryResult(in))
+                            .conclusiveIf(result -> !isAborted(result)),
+                    aborted.map(earlier -> earlier.map(QueryResult.class::cast)));
         }
 
         private <T> GatewayCall<T> plainCall(GatewayCall.ContentDecoder<T> decoder) {
@@ -127,11 +143,16 @@ final class RemoteQueries {
             return GatewayCall.post(path, encoded, decoder).large();
         }
 
-        CompletableFuture<QueryResult> verified() {
-            return proofs.requireVerifiableReads().thenCompose(ready -> nextRound());
+        CompletableFuture<QueryResult> verified(Optional<Inconclusive<QueryResult.Reverted>> aborted) {
+            return proofs.requireVerifiableReads()
+                    .thenCompose(ready -> nextRound(aborted.map(earlier -> earlier.map(Response::ofAborted))));
         }
 
         private CompletableFuture<QueryResult> nextRound() {
+            return nextRound(Optional.empty());
+        }
+
+        private CompletableFuture<QueryResult> nextRound(Optional<Inconclusive<Response>> earlier) {
             round++;
             isDenied = false;
             mismatch = Optional.empty();
@@ -146,7 +167,7 @@ final class RemoteQueries {
                     .large()
                     .conclusiveIf(response -> response.proof().verified().isPresent())
                     .reportingTo(failure -> isDenied |= failure.isDenied());
-            return session.read(call)
+            return session.read(call, earlier)
                     .exceptionallyCompose(this::explain)
                     .thenCompose(response -> proofs.accept(response.proof()).thenCompose(joined -> use(response)));
         }

@@ -2,6 +2,7 @@ package org.tallystick.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.tallystick.fixtures.Town.FAMILY;
 
 import java.io.IOException;
@@ -45,6 +46,8 @@ class QueryBatchesTest extends RemoteFixture {
 
     /** Its queries differ in their outcome, and in what they read. */
     public static final class Meter extends RecordContract {
+        static final int ENDLESS = Integer.MAX_VALUE;
+
         public record Sum(int rows) implements Query<Long> {}
 
         public record Granted() implements Query<Boolean> {}
@@ -59,6 +62,9 @@ class QueryBatchesTest extends RemoteFixture {
                     throw new ContractRevert(new Negative(sum.rows()));
                 }
                 long total = 0;
+                while (sum.rows() == ENDLESS && total >= 0) {
+                    total = (total + 1) % 1_000;
+                }
                 for (long row = 0; row < sum.rows(); row++) {
                     total += absent.get(state, row + 2_000L * sum.rows()).orElse(1L);
                 }
@@ -197,6 +203,50 @@ class QueryBatchesTest extends RemoteFixture {
 
         readUntilABatch(connect(proxy.uri()), "old");
         readUntilABatch(keep(builder(proxy.uri()).unverifiedReads().connect()), "old");
+    }
+
+    @Test
+    void aGatewayThatHasAbortedAQueryIsNotAskedForItAgain() throws IOException {
+        openWith("");
+        AtomicInteger aborted = new AtomicInteger();
+        QueryResult tooLong = new QueryResult.Reverted("out-of-resources", "narrow the query");
+        rewriteBatches(real -> {
+            aborted.addAndGet(real.results().size());
+            return new QueryBatch(Collections.nCopies(real.results().size(), Optional.of(tooLong)), real.proof());
+        });
+        RemoteLedger.Builder unverified = builder(proxy.uri(), second.uri()).unverifiedReads();
+
+        for (RemoteLedger client : List.of(connect(proxy.uri(), second.uri()), keep(unverified.connect()))) {
+            repeatUntil(() -> aborted.get() > 0, () -> {
+                aborted.set(0);
+                proxy.paths.clear();
+                readAll(client, "old");
+            });
+
+            assertThat(proxy.paths)
+                    .filteredOn(path -> path.equals("query-proofs") || path.startsWith("queries/"))
+                    .hasSize(KEYS - aborted.get());
+        }
+    }
+
+    @Test
+    void anOverlongQueryInABatchFailsAsItDoesAlone() throws IOException {
+        openWith("");
+        for (RemoteLedger client : List.of(
+                connect(proxy.uri()),
+                keep(builder(proxy.uri()).unverifiedReads().connect()))) {
+            Throwable alone = catchThrowable(client.query(new Meter.Sum(Meter.ENDLESS))::join);
+            proxy.paths.clear();
+
+            repeatUntil(() -> proxy.paths.contains(ROUTE + "/meter/Sum"), () -> {
+                List<CompletableFuture<Long>> sums = IntStream.of(1, Meter.ENDLESS, 2)
+                        .mapToObj(rows -> client.query(new Meter.Sum(rows)))
+                        .toList();
+
+                assertThatThrownBy(sums.get(1)::join).hasMessage(alone.getMessage());
+                assertThat(sums.get(2).join()).isEqualTo(2);
+            });
+        }
     }
 
     @Test
