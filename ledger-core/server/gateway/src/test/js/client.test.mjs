@@ -623,3 +623,25 @@ test('a schema ends with the acceptance of the recovery on which it rests', asyn
   client.trust.acceptRecoveries = [];
   await assert.rejects(encodedTransfer(client), { reason: 'RECOVERY_NOT_ACCEPTED' });
 });
+
+test('reads beyond 64 wait for a connection, also behind ones that fail', async (context) => {
+  const { client } = await clientWith(context);
+  const counts = { open: 0, peak: 0, sent: 0 };
+  context.mock.method(globalThis, 'fetch', async () => {
+    const isRefused = ++counts.sent % 2 === 0;
+    counts.peak = Math.max(counts.peak, ++counts.open);
+    await new Promise((resolve) => {
+      setImmediate(resolve);
+    });
+    counts.open--;
+    return isRefused ? problem(400, 'MALFORMED') : Response.json({ value: '1' });
+  });
+  const balanceOf = { asset: CHAIN_ID, account: KEY_A.account };
+  const read = () => client.query('token', 'BalanceOf', balanceOf);
+  await read(); // signs the token
+
+  const results = await Promise.allSettled(Array.from({ length: 500 }, read));
+
+  assert.equal(results.filter(({ status }) => status === 'fulfilled').length, 250);
+  assert.equal(counts.peak, 64);
+});

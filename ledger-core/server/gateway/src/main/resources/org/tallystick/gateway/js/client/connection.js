@@ -30,6 +30,9 @@ const TRANSIENT_REASONS = ['BEHIND', 'TOO_MANY_REQUESTS'];
 const TRANSIENT_TIMEOUT_MILLIS = 10_000;
 const TRANSIENT_RETRY_MILLIS = 200;
 
+/** Node.js opens a connection for each request, and a gateway evicts those of its heaviest client. */
+const MAX_READS = 64;
+
 const TOKEN_LIFETIME_MILLIS = 300_000;
 const NO_TOKEN = { text: '', validUntil: 0, audience: '' };
 
@@ -179,6 +182,13 @@ export class Connection {
   #caller;
   #onLostBlocks;
   #token = NO_TOKEN;
+  #reads = 0;
+
+  /**
+   * Starts the reads that wait, oldest first.
+   * @type {Set<(value?: unknown) => void>}
+   */
+  #waiting = new Set();
 
   /** The highest block seen in a call or stream. Nodes below this height do not serve this connection. */
   #height = 0;
@@ -353,10 +363,9 @@ export class Connection {
   /**
    * Retries after a transient rejection, until it passes or the load balancer picks another node.
    * @param {string} path
-   * @param {object} [content]
+   * @param {string | FormData | undefined} body
    */
-  async #request(path, content) {
-    const body = isForm(content) ? content : content && toJson(content);
+  async #request(path, body) {
     const deadline = performance.now() + TRANSIENT_TIMEOUT_MILLIS;
     for (;;) {
       try {
@@ -373,23 +382,45 @@ export class Connection {
   }
 
   /**
+   * Sends a request once it is among the first {@link MAX_READS}, and reads its response.
+   * @template T
+   * @param {(response: Response) => Promise<T>} readBody
+   * @param {string} path
+   * @param {object} [content]
+   */
+  async #read(readBody, path, content) {
+    const body = isForm(content) ? content : content && toJson(content); // before the caller can change it
+    if (this.#reads++ >= MAX_READS) {
+      await new Promise((resolve) => {
+        this.#waiting.add(resolve);
+      });
+    }
+    try {
+      return await this.orUnreachable(readBody(await this.#request(path, body)));
+    } finally {
+      this.#reads--;
+      const [next] = this.#waiting;
+      this.#waiting.delete(next);
+      next?.();
+    }
+  }
+
+  /**
    * Fetches JSON from a gateway path.
    * @param {string} path
    * @param {object} [content] makes the request a POST, of a FormData or of JSON
    * @returns {Promise<any>}
    */
-  async json(path, content) {
-    const response = await this.#request(path, content);
-    return this.orUnreachable(readJson(response));
+  json(path, content) {
+    return this.#read(readJson, path, content);
   }
 
   /**
    * Fetches raw bytes from a gateway path.
    * @param {string} path
    */
-  async bytes(path) {
-    const response = await this.#request(path);
-    return this.orUnreachable(readBytes(response));
+  bytes(path) {
+    return this.#read(readBytes, path);
   }
 
   /**
