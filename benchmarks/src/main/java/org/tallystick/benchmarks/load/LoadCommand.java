@@ -38,7 +38,8 @@ import tools.jackson.databind.JsonNode;
         footerHeading = "%nExamples:%n",
         footer = {
             "  bench.sh load --against ff8fb3d0e --json load.json",
-            "  bench.sh load --scenarios log --jvm-flag=-XX:StartFlightRecording=filename=log.jfr"
+            "  bench.sh load --scenarios log \\",
+            "    --jvm-flag=-XX:StartFlightRecording=filename=log.jfr"
         })
 public final class LoadCommand implements Callable<Integer> {
     /** The gateways' ports start here for the first driver of a group, and {@link #PORT_DISTANCE} higher for each next one. */
@@ -56,7 +57,8 @@ public final class LoadCommand implements Callable<Integer> {
             names = "--scenarios",
             paramLabel = "NAME",
             split = ",",
-            description = "Any of ${COMPLETION-CANDIDATES}. Default: all but volume.")
+            description = "Any of ${COMPLETION-CANDIDATES}. Default: all but volume. The tables in performance.md"
+                    + " describe them.")
     private Set<LoadScenario> scenarios = EnumSet.complementOf(EnumSet.of(LoadScenario.VOLUME));
 
     @Option(names = "--rounds", paramLabel = "N", description = "Measurements of each commit. Default: 3; 7 for open.")

@@ -27,7 +27,8 @@ final class LoadReport {
 
     /** Whether every value was read as it was written, and every measured target is met. */
     boolean hasPassed() {
-        return problems().isEmpty()
+        return !runs.isEmpty()
+                && problems().isEmpty()
                 && results.entrySet().stream()
                         .allMatch(result -> result.getKey().isMetBy(result.getValue()));
     }
@@ -67,8 +68,10 @@ final class LoadReport {
         if (!skipped.isEmpty()) {
             lines.add("Skipped " + skipped + " and the ratios to etcd, because " + NO_ETCD + ".");
         }
-        lines.addAll(
-                problems().isEmpty() ? List.of("Every write was read back, and every read was correct.") : problems());
+        lines.addAll(problems());
+        if (problems().isEmpty() && !runs.isEmpty()) {
+            lines.add("Every write was read back, and every read was correct.");
+        }
         return lines;
     }
 

@@ -113,6 +113,14 @@ class LoadReportTest {
     }
 
     @Test
+    void aRunThatHasMeasuredNothingDoesNotPass() {
+        LoadReport report = new LoadReport(List.of(), List.of(LoadScenario.ETCD_GET));
+
+        assertThat(report.hasPassed()).isFalse();
+        assertThat(report.lines()).noneMatch(line -> line.contains("correct"));
+    }
+
+    @Test
     void theCostOfWatchesComparesCpuTimeWithinThisCheckout() {
         LoadReport report = report(List.of(
                 run(LoadScenario.KV, OTHER, 10, 0, 50),
