@@ -238,16 +238,22 @@ final class Dispatcher {
     }
 
     private CompletableFuture<? extends GatewayReply> handle(AdmittedRequest admitted) {
+        boolean isQuery = admitted.route().worker() == RouteWorker.QUERIES;
+        long startedAtNanos = runtime.nanoTime();
         try {
             requireBudget(admitted); // check again: the payer's earlier requests have been charged by now
             freshnessCheck.require(numberInHeader(admitted, MIN_HEIGHT_HEADER), requiresSync(admitted));
             return admitted.route().handler().handle(admitted.request());
         } catch (Exception e) {
             HttpProblem problem = problemOf(e);
-            if (admitted.route().worker() == RouteWorker.QUERIES) { // charged here, as the client may have disconnected
-                charges.chargeFailedQuery(admitted.request().payer(), problem);
+            if (isQuery) { // charged here, as the client may have disconnected
+                charges.chargeFailedQuery(admitted.request(), problem);
             }
             throw problem;
+        } finally {
+            if (isQuery && admitted.progress().isWasted()) {
+                budgets.chargeMemberBesideConsensus(admitted.request().payer(), runtime.nanoTime() - startedAtNanos);
+            }
         }
     }
 

@@ -2,6 +2,7 @@ package org.tallystick.gateway.internal.http;
 
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.response.GatewayReply;
 import org.tallystick.gateway.internal.response.GatewayResponse;
@@ -9,7 +10,6 @@ import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.response.RequestParts;
 import org.tallystick.gateway.internal.shares.GatewayCapacity;
-import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 
 /**
@@ -83,9 +83,10 @@ final class RequestCharges {
     }
 
     /** Charges the penalty if a query ran out of resources or timed out. On a busy node an endless query times out first. */
-    void chargeFailedQuery(GatewayPayer payer, HttpProblem problem) {
+    void chargeFailedQuery(AuthorizedRequest request, HttpProblem problem) {
         if (problem.reason().equals(OUT_OF_RESOURCES) || problem.status() == HttpStatus.GATEWAY_TIMEOUT) {
-            budgets.charge(payer, WorkBudgets.QUERY_PENALTY_MILLIS);
+            request.progress().markWasted();
+            budgets.charge(request.payer(), WorkBudgets.QUERY_PENALTY_MILLIS);
         }
     }
 }

@@ -206,6 +206,7 @@ public final class EncodedRoutes {
 
     private void chargeIfAborted(AuthorizedRequest request, QueryResult result) {
         if (result instanceof QueryResult.Reverted reverted && reverted.code().equals(OUT_OF_RESOURCES)) {
+            request.progress().markWasted();
             budgets.charge(request.payer(), WorkBudgets.QUERY_PENALTY_MILLIS);
         }
     }

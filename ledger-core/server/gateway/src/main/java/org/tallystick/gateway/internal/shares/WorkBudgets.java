@@ -131,6 +131,13 @@ public final class WorkBudgets {
         }
     }
 
+    /** Charges a member for wasted time that consensus could have used. An anonymous client has paid for its time already. */
+    public void chargeMemberBesideConsensus(GatewayPayer payer, long wastedNanos) {
+        if (!payer.isAnonymous() && consensus.isBusy(nanoTime.getAsLong())) {
+            charge(payer, wastedNanos / 1e6);
+        }
+    }
+
     /** Adds work to the usage of any payer, of its groups and of its tier. */
     public synchronized void charge(GatewayPayer payer, double millis) {
         long now = nanoTime.getAsLong();

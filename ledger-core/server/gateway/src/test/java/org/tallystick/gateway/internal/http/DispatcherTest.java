@@ -218,6 +218,21 @@ class DispatcherTest {
     }
 
     @Test
+    void besideConsensusAMemberAlsoPaysForTheTimeOfAnAbortedQuery() {
+        payer = MEMBER;
+        handler = request -> {
+            runtime.advance(Duration.ofMillis(1_200));
+            request.progress().markWasted();
+        };
+        assertThat(get("/query")).isEqualTo("ok");
+        assertThat(budgets.allows(payer)).isTrue();
+
+        height++;
+        assertThat(get("/query")).isEqualTo("ok");
+        assertThat(budgets.allows(payer)).isFalse();
+    }
+
+    @Test
     void aMemberPaysForMalformedRequests() {
         payer = MEMBER;
         handler = request -> {
