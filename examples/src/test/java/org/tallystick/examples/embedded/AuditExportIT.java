@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,9 @@ import org.tallystick.api.AppendOnlyLog;
 import org.tallystick.api.LedgerClient;
 import org.tallystick.api.TrustFile;
 import org.tallystick.client.RemoteLedger;
+import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.crypto.PrivateKey;
 import org.tallystick.fixtures.Programs;
 import org.tallystick.gateway.bootstrap.HttpGateway;
 import org.tallystick.proof.InvalidExportException;
@@ -70,14 +73,18 @@ class AuditExportIT {
     static final class Operator {
         public static void main(String[] args) throws IOException {
             Path home = Path.of(args[0]);
-            HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0).publicScope("");
+            HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0);
+            PrivateKey auditor = PrivateKey.generate(new SecureRandom());
             try (Tallystick ledger = Tallystick.builder(home.resolve("ledger"))
                     .customize(node -> node.service(gateway))
                     .open()) {
                 append(ledger.log("audit"), 0, ENTRIES);
+                ledger.admitWithReadAccess(AccountCodec.idOf(auditor.publicKey()))
+                        .join();
                 ledger.trust().save(home.resolve("auditor.json"));
                 try (RemoteLedger remote = RemoteLedger.builder(ledger.chainId())
                         .gateways(List.of(gateway.uri()))
+                        .signIn(auditor)
                         .connect()) {
                     for (int round = 0; round < ROUNDS; round++) {
                         export("embedded", ledger, home);
