@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
@@ -133,21 +132,20 @@ final class HttpTransport implements AutoCloseable {
         CompletableFuture<HttpResponse<T>> sent = http.sendAsync(request, handler); // its stages pass on a cancellation
         var unused = received.thenRun(() -> sent.complete(null));
         // Not exceptionallyAsync, which changes threads after a success too.
-        CompletableFuture<HttpResponse<T>> exchange =
-                sent.exceptionallyCompose(failure -> CompletableFuture.supplyAsync(
-                        () -> failOver(request, startedAtNanos, Throwables.unwrap(failure)), blocking));
+        CompletableFuture<HttpResponse<T>> exchange = sent.exceptionallyCompose(failure -> CompletableFuture.runAsync(
+                        () -> failOver(request, startedAtNanos, Throwables.unwrap(failure)), blocking)
+                .thenCompose(done -> CompletableFuture.failedFuture(Throwables.unwrap(failure))));
         exchanges.add(exchange);
         exchange.whenCompleteAsync((response, failure) -> forget(exchange), executor);
         return exchange;
     }
 
-    /** Lets later requests try another address, if this one's is at fault. Blocks, and always throws the cause. */
-    private <T> T failOver(HttpRequest request, long startedAtNanos, Throwable cause) {
+    /** Lets later requests try another address, if this one's is at fault. Blocks. */
+    private void failOver(HttpRequest request, long startedAtNanos, Throwable cause) {
         if (AttemptFailure.isUnconnected(cause)
                 || (cause instanceof IOException && addresses.hasDetour(request.uri()))) {
             addresses.onFailure(request.uri(), startedAtNanos);
         }
-        throw new CompletionException(cause);
     }
 
     private synchronized void forget(CompletableFuture<?> exchange) {
