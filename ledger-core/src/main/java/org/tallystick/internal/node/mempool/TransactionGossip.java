@@ -119,7 +119,9 @@ public final class TransactionGossip {
         @Override
         public void onVerified(EncodedTransaction transaction, boolean isValid, AdmittedBatch admitted) {
             if (!isValid) {
-                peerNetwork.penalize(from, "a transaction with a bad signature");
+                if (filter.acceptsFrom(from, payload.size())) { // an earlier one of this batch may have muted the peer
+                    peerNetwork.penalize(from, "a transaction with a bad signature");
+                }
                 filter.onInvalidSignature(from);
             } else if (coordinator.addRemote(transaction) instanceof Admission.Added added) {
                 broadcaster.relay(from, transaction);

@@ -6,8 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -26,7 +28,10 @@ import org.tallystick.internal.common.codec.EncodedTransaction;
 import org.tallystick.internal.common.runtime.SystemRuntime;
 import org.tallystick.internal.node.mempool.MempoolLimits;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Economy;
+import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
@@ -59,6 +64,8 @@ class RunAdmissionTest {
     private final Instant validUntil = Instant.now().plusSeconds(60);
     private final List<List<Hash>> messages = new CopyOnWriteArrayList<>();
     private final List<String> penalties = new CopyOnWriteArrayList<>();
+    private final SoloLedger ledger = new SoloLedger().absentValidator();
+    private Optional<Fee> fee = Optional.empty();
     private NetworkListener listener;
     private LedgerParts parts;
     private Hash chainId;
@@ -262,12 +269,28 @@ class RunAdmissionTest {
                         reason -> assertThat(reason).isEqualTo("a transaction with a bad signature"));
     }
 
+    /** Ten penalties are a ban, after which an open network must shake hands with the forger's next key. */
+    @Test
+    void aMessageFullOfForgeriesCostsOnePenaltyWhereAnybodyMayConnect() {
+        ledger.economy(Economy.of("FEE", Map.of(aliceId, Amount.of(1L << 50))));
+        fee = Optional.of(Fee.upTo(Amount.of(1L << 30)));
+        open(MempoolLimits.DEFAULT);
+        List<EncodedTransaction> run = run(0, 20);
+        run.subList(1, 20).replaceAll(RunAdmissionTest::forge);
+        Collections.rotate(run, -1);
+
+        listener.onGossipBatch(PEER, Topic.TRANSACTIONS, items(run));
+
+        await().until(() -> node().mempool().size() == 1);
+        assertThat(penalties).containsExactly("a transaction with a bad signature");
+    }
+
     private void open(MempoolLimits limits) {
         open(limits, new IdleEngine(), new BatchingNetwork());
     }
 
     private void open(MempoolLimits limits, ConsensusEngine engine, PlainNetwork network) {
-        NodeConfig solo = new SoloLedger().absentValidator().config();
+        NodeConfig solo = ledger.config();
         NodeConfig config = new NodeConfig(
                 solo.genesis(),
                 solo.nodeKey(),
@@ -306,13 +329,13 @@ class RunAdmissionTest {
     }
 
     private EncodedTransaction transaction(long sequence, String asset) {
-        Transaction body = Transaction.builder(chainId, aliceId)
+        Transaction.Builder body = Transaction.builder(chainId, aliceId)
                 .laneAndSequence(0, sequence)
                 .validUntil(validUntil)
                 .call(TokenContract.ID, TokenCalls.issue(asset, aliceId, 1))
-                .resourceLimit(100_000)
-                .build();
-        return EncodedTransaction.of(TransactionCodec.sign(body, List.of(alice)));
+                .resourceLimit(100_000);
+        fee.ifPresent(body::fee);
+        return EncodedTransaction.of(TransactionCodec.sign(body.build(), List.of(alice)));
     }
 
     private static EncodedTransaction forge(EncodedTransaction genuine) {
