@@ -78,6 +78,9 @@ final class CustodianProgram {
     private String respond(String line) {
         List<String> args = List.of(line.split(" "));
         try {
+            if (line.equals("connected")) { // also true of a suspended validator
+                return SUCCESS + connected();
+            }
             require(ledger.health().isRunning(), ledger.health().describe());
             return SUCCESS + run(args.get(0), args.subList(1, args.size()));
         } catch (RuntimeException e) {
@@ -121,6 +124,13 @@ final class CustodianProgram {
 
     private PublicKey nodeKey(String index) {
         return cluster.identity(Integer.parseInt(index)).nodeId().key();
+    }
+
+    /** Fails until this node is connected to all other validators. */
+    private int connected() {
+        int peers = ledger.operations().peers().size();
+        require(peers >= ledger.config().validators().size() - 1, peers + " peers");
+        return peers;
     }
 
     private Object announceReadiness() {

@@ -258,6 +258,7 @@ final class ErasureSoak implements Callable<Integer> {
         LedgerStores.restore(backup, cluster.storage(node.number), cluster.genesis(), new BftEngine());
         node.declareLoss(controller().request("loss " + node.number));
         node.process.start();
+        node.request("connected"); // without its journal, it votes only in an epoch that begins while it runs
         controller().request("epoch");
     }
 
