@@ -71,6 +71,10 @@ final class WanComparison {
         if (machineCpu(real) > MAX_CPU_UTILIZATION) {
             return Optional.of(String.format(Locale.ROOT, "CPU above %.0f %%", 100 * MAX_CPU_UTILIZATION));
         }
+        // All nodes work on a block at once, so they queue for the processors even if these are mostly idle.
+        if (blockMillisPerProcessor(real) > ResultValues.number(real, "finality_ms", "p50") / 2) {
+            return Optional.of("too many nodes for the processors");
+        }
         // Requests without a receipt are missing from the real percentiles.
         if (Stream.of("refused", "indeterminate").anyMatch(count -> ResultValues.number(real, count) > 0)) {
             return Optional.of("requests shed");
@@ -86,6 +90,12 @@ final class WanComparison {
         double millisPerSecond =
                 ResultValues.number(real, "core_ms_per_tx") * ResultValues.number(real, "requests_per_s");
         return millisPerSecond / 1000 / ResultValues.number(real, "limits", "processors");
+    }
+
+    private static double blockMillisPerProcessor(Map<String, Object> real) {
+        return ResultValues.number(real, "per_block", "cpu_ms")
+                * ResultValues.number(real, "nodes")
+                / ResultValues.number(real, "limits", "processors");
     }
 
     private static double machineCpu(Map<String, Object> real) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class WanComparisonTest {
     /** The simulator predicts 200, 300 and 400 ms. The real cluster uses a fifth of two processors. */
     private static WanComparison of(double realP50, double realP90, Map<String, Object> more) {
-        Map<String, Object> real = new HashMap<>(Map.of("core_ms_per_tx", 20, "requests_per_s", 20));
+        Map<String, Object> real = new HashMap<>(Map.of("core_ms_per_tx", 20, "requests_per_s", 20, "nodes", 4));
         real.put("finality_ms", Map.of("p50", realP50, "p90", realP90, "p99", 800));
         real.put("limits", Map.of("processors", 2));
         real.putAll(more);
@@ -37,6 +37,7 @@ class WanComparisonTest {
     void aSaturatedRunFailsEvenIfItsLatencyMatches() {
         assertSaturated("core_ms_per_tx", 80, "CPU above 70 %");
         assertSaturated("machine_cpu_utilization", 0.9, "CPU above 70 %");
+        assertSaturated("per_block", Map.of("cpu_ms", 51), "too many nodes for the processors");
         assertSaturated("refused", 1, "requests shed");
         assertSaturated("placement", Map.of("router", Map.of("lost", 1)), "packets lost");
     }
