@@ -54,7 +54,7 @@ public final class CompactReceiver {
         long bytes;
         boolean wasBacklogPending; // before the last look-up in the mempool
         boolean isRequested;
-        long activeAt; // the time of the request or of the last response
+        long activeAt; // when the sender was last seen sending, or was asked
 
         Waiting(NodeId from, byte[] payload, long now, BooleanSupplier isBacklogPending) throws MalformedException {
             this.from = from;
@@ -62,6 +62,7 @@ public final class CompactReceiver {
             this.compact = CompactWire.decodeCompact(payload);
             this.isResent = CompactSender.kindOf(payload) == CompactSender.Kind.RESENT;
             this.since = now;
+            this.activeAt = now - ACTIVE_NANOS;
             this.transactions = new Bytes[compact.parts().size()];
             this.bytes = payload.length + (long) BYTES_PER_PART * transactions.length;
             for (int i = 0; i < transactions.length; i++) {
@@ -100,6 +101,9 @@ public final class CompactReceiver {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
     /** How long a transfer counts as active after its last message, which may still await its signature check. */
     private static final long ACTIVE_NANOS = 200_000_000;
+    /** A proposer on a slow link refers to a large transaction while a send window of it is still queued, whatever the timeout. */
+    private static final long MIN_TRANSFER_WAIT_NANOS = 500_000_000;
+
     /** For how many view timeouts a transfer from one node delays a request for the same block to another. */
     private static final int MAX_TRANSFER_TIMEOUTS = 4;
 
@@ -252,7 +256,7 @@ public final class CompactReceiver {
             long now = runtime.nanoTime();
             if (mempool.isRecentlyFinal(message.missing.keySet().iterator().next())) {
                 remove(message); // the block is final, or conflicts with a final one
-            } else if (mayArriveByGossip(message, now - message.since)) {
+            } else if (mayArriveByGossip(message, now)) {
                 schedulePoll(message.from, message.compact.number(), message.since, message.missing.size());
             } else {
                 message.isRequested = true;
@@ -266,11 +270,14 @@ public final class CompactReceiver {
     }
 
     /** A proposer that is sending something may use up the whole view; other peers only a part of it. */
-    private boolean mayArriveByGossip(Waiting message, long waited) {
+    private boolean mayArriveByGossip(Waiting message, long now) {
+        long waited = now - message.since;
+        if (peerNetwork.linkStatus(message.from).isReceiving()) {
+            message.activeAt = now;
+        }
         return waited < viewTimeoutNanos() / 2
                 ? message.wasBacklogPending || isDataArriving()
-                : waited < viewTimeoutNanos()
-                        && peerNetwork.linkStatus(message.from).isReceiving();
+                : waited < Math.max(viewTimeoutNanos(), MIN_TRANSFER_WAIT_NANOS) && now - message.activeAt < ACTIVE_NANOS;
     }
 
     /** A poll costs time for each missing transaction, so the interval grows with their number. It retains no message. */

@@ -16,6 +16,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
@@ -67,10 +69,11 @@ class CompactMessagesTest {
             there,
             network(asked),
             runtime,
-            () -> 1_000,
+            () -> this.viewTimeoutMillis,
             event -> delivered.add(event.message()),
             (from, transaction) -> {},
             () -> () -> this.hasBacklog);
+    private long viewTimeoutMillis = 1_000;
     private boolean isReceiving;
     private boolean hasBacklog;
 
@@ -338,6 +341,25 @@ class CompactMessagesTest {
 
         block.forEach(transaction -> hold(there, transaction, NOW));
         scheduler.run(200_000_000);
+
+        assertThat(delivered).containsExactly(message().message());
+        assertThat(asked).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, 700", "200, 120", "200, 400"})
+    void aSlowTransferFromTheProposerAndItsSignatureCheckAreAwaited(long timeoutMillis, long transferMillis)
+            throws MalformedException {
+        viewTimeoutMillis = timeoutMillis;
+        makeBlock(20);
+        isReceiving = true;
+        received(SENDER, sender.compact(message(), CAPACITY).orElseThrow());
+        scheduler.run(transferMillis * 1_000_000);
+        isReceiving = false;
+        scheduler.run(20_000_000);
+
+        block.forEach(transaction -> hold(there, transaction, NOW));
+        scheduler.run(10_000_000);
 
         assertThat(delivered).containsExactly(message().message());
         assertThat(asked).isEmpty();
