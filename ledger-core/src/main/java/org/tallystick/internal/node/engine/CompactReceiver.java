@@ -277,7 +277,8 @@ public final class CompactReceiver {
         }
         return waited < viewTimeoutNanos() / 2
                 ? message.wasBacklogPending || isDataArriving()
-                : waited < Math.max(viewTimeoutNanos(), MIN_TRANSFER_WAIT_NANOS) && now - message.activeAt < ACTIVE_NANOS;
+                : waited < Math.max(viewTimeoutNanos(), MIN_TRANSFER_WAIT_NANOS)
+                        && now - message.activeAt < ACTIVE_NANOS;
     }
 
     /** A poll costs time for each missing transaction, so the interval grows with their number. It retains no message. */
