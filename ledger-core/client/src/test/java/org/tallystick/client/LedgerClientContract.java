@@ -27,9 +27,12 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
@@ -102,7 +105,11 @@ import org.tallystick.testkit.store.InMemoryAttachments;
 @Tag("slow")
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class LedgerClientContract {
+    /** For tests that expect no block but their own. Once the node holds an attachment, it writes blocks in the background. */
+    private static final int WHILE_IDLE = 0;
+
     private Ledger node;
     private LedgerClient client;
     private AccountClient account;
@@ -188,6 +195,7 @@ abstract class LedgerClientContract {
     }
 
     @Test
+    @Order(WHILE_IDLE)
     void aReadBarrierCoversTheWritesOfOtherClientsAndWritesNoBlock() {
         node.account(MUNICIPALITY).call(grant(8851)).join();
         BlockRef written = node.head();
@@ -200,6 +208,7 @@ abstract class LedgerClientContract {
     }
 
     @Test
+    @Order(WHILE_IDLE)
     void aPositionTokenIncludesOwnWritesAndPassesBetweenClients() {
         String before = client.positionToken().join();
         account.call(grant(8852)).join();
@@ -226,6 +235,7 @@ abstract class LedgerClientContract {
     }
 
     @Test
+    @Order(WHILE_IDLE)
     void aPositionTokenWaitsForItsHeightWithoutDelayingReads() {
         String future = new PositionToken(node.chainId(), node.head().height() + 1, Hash.ZERO).toString();
 
@@ -823,6 +833,8 @@ abstract class LedgerClientContract {
                     .build();
             CompletableFuture<SubmitResult> parked =
                     closing.submitForOutcome(TransactionCodec.sign(afterGap, List.of(FAMILY)));
+            Hash id = TransactionCodec.id(afterGap);
+            await().until(() -> own.status(id).join() instanceof TransactionStatus.Pending);
             Subscription subscription = closing.subscribe(Grants.Given.class, ChainCursor.START, event -> {});
             closing.close();
             closing.close();
