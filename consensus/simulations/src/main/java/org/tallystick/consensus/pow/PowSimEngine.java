@@ -130,6 +130,12 @@ public final class PowSimEngine implements SimEngine {
         return BEARABLE.contains(fault.name());
     }
 
+    /** Honest miners do not mine while a call holds them up, so a private miner can have most of the hash power meanwhile. */
+    @Override
+    public boolean toleratesBesideByzantine(FaultType fault) {
+        return !fault.name().equals("slow-call");
+    }
+
     @Override
     public SimFault clamp(SimFault drawn) {
         Fault fault = drawn.fault();

@@ -96,6 +96,11 @@ public interface SimEngine {
                 && (!fault.scope().needsGovernance() || engine().supportsReconfiguration());
     }
 
+    /** Whether the engine tolerates a kind of change or faulty call also while some validators are Byzantine. */
+    default boolean toleratesBesideByzantine(FaultType fault) {
+        return true;
+    }
+
     /** Clamps a tolerated fault to the engine's network assumptions. */
     default SimFault clamp(SimFault drawn) {
         return drawn;

@@ -304,6 +304,7 @@ public record Scenario(
         SplittableRandom random = randomSource(scenario.seed(), purpose);
         List<FaultType> changes = FaultCatalogue.types().stream()
                 .filter(type -> type.scope() == reach && engine.tolerates(type))
+                .filter(type -> scenario.shape().faulty() == 0 || engine.toleratesBesideByzantine(type))
                 .toList();
         if (changes.isEmpty() || random.nextInt(3) != 0) {
             return scenario;
