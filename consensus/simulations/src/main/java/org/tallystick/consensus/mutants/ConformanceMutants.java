@@ -140,6 +140,7 @@ final class ConformanceMutants {
             Mutant.of("hotstuff: own votes forgotten in a restart", VOTES_NOT_DURABLE),
             of("jolteon: locking rule removed", JOLTEON, "&& mayExtend(round, qcRound)", ""),
             of("jolteon: highest QC of a TC ignored", JOLTEON, "timeout.reference() <= maxQcRound", "true"),
+            of("jolteon: f + 1 timeouts make a TC", JOLTEON, "<= maxQcRound) >= quorum", "<= maxQcRound) > f"),
             of(
                     "jolteon: lowest QC of a TC suffices",
                     JOLTEON,
