@@ -169,6 +169,11 @@ final class AttemptFailure extends Exception {
         return status == 429 || reason.equals("BUSY");
     }
 
+    /** Whether the gateway has rejected the time of an access token, so that its clock or the client's is wrong. */
+    boolean isClockMismatch() {
+        return status == 401 && (reason.equals("EXPIRED") || reason.equals("VALID_TOO_LONG"));
+    }
+
     /** Whether the client lacks a scope. */
     boolean isDenied() {
         return status == 403 || reason.equals("NO_STATEMENT");

@@ -389,6 +389,8 @@ final class SharedStream<E extends Event> {
             AttemptFailure failure = AttemptFailure.of(reply);
             if (gateway.needsNewToken(reply, instance) && maySignInAgain) {
                 retry(mode, false);
+            } else if (failure.isClockMismatch()) {
+                onFailure(failure.asUnavailable()); // it ends when the clock is corrected
             } else if (mode == StreamMode.RECEIPTS && failure.reason().equals(AttemptFailure.UNKNOWN_READER)) {
                 retry(StreamMode.PROBE, maySignInAgain);
             } else if (mode.hasReceipts() && (failure.status() == 401 || failure.status() == 403)) {

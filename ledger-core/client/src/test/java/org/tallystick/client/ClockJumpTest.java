@@ -10,9 +10,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -72,12 +74,13 @@ class ClockJumpTest extends RemoteFixture {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void oldAndNewClientsAreServedAtOnce(boolean trustsGateways) throws InterruptedException {
+    void oldAndNewClientsAreServedAtOnce(boolean trustsGateways) {
         open(town());
         RemoteLedger caller = signIn(trustsGateways);
         RemoteLedger appender = signIn(trustsGateways);
         BlockingQueue<FinalEvent<Grants.Given>> events = new LinkedBlockingQueue<>();
-        caller.subscribe(Grants.Given.class, ChainCursor.START, events::add);
+        CompletableFuture<Void> ended = caller.subscribe(Grants.Given.class, ChainCursor.START, events::add)
+                .ended();
         // Recent receipts replace the reads of lanes, so these clients sign before they learn of the jump.
         caller.account(MUNICIPALITY).call(grant(1)).join();
         appender.log("l").as(appender.account(MUNICIPALITY)).append("before").join();
@@ -89,9 +92,34 @@ class ClockJumpTest extends RemoteFixture {
         caller.account(MUNICIPALITY).call(grant(3)).join();
         assertThat(executed(node)).containsExactly(1L, 0L, 2L, 3L);
         assertThat(caller.query(new LogContract.SizeOf("l")).join()).isEqualTo(2);
-        for (String note : List.of("1", "0", "2", "3")) {
-            assertThat(events.take().event().note()).isEqualTo(note);
-        }
+        await().until(() -> events.size() == 4 || ended.isDone());
+        assertThat(ended).isNotDone();
+        assertThat(events).extracting(event -> event.event().note()).containsExactly("1", "0", "2", "3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {30, -30})
+    void aSubscriptionOutlastsAGatewayWhoseClockIsWrong(int daysAhead) {
+        open(town());
+        Town.call(node, grant(1));
+        AtomicInteger requests = new AtomicInteger();
+        RemoteLedger reader = keep(builder(first.uri())
+                .signIn(MUNICIPALITY)
+                .trustGateways()
+                .headers(gateway -> Map.of("request-number", Integer.toString(requests.incrementAndGet())))
+                .connect());
+        BlockingQueue<FinalEvent<Grants.Given>> events = new LinkedBlockingQueue<>();
+        reader.account(MUNICIPALITY).call(grant(2)).join();
+
+        clock.setAhead(Duration.ofDays(daysAhead));
+        int before = requests.get();
+        CompletableFuture<Void> ended = reader.subscribe(Grants.Given.class, ChainCursor.START, events::add)
+                .ended();
+        await().until(() -> requests.get() > before + 4 || ended.isDone());
+        clock.setAhead(Duration.ZERO);
+
+        await().until(() -> events.size() == 2 || ended.isDone());
+        assertThat(ended).isNotDone();
     }
 
     @Test
