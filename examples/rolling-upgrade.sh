@@ -1,12 +1,16 @@
 #!/bin/sh
-# Upgrades four nodes one by one from an earlier commit to this tree: sh examples/rolling-upgrade.sh [COMMIT], by default HEAD~1
-# That commit must have the same formats; see ledger-core/docs/reference/compatibility.md.
+# Upgrades a running network and a town from an earlier commit to this tree, by the commands of their guides.
+#   sh examples/rolling-upgrade.sh COMMIT
 set -eu
 cd "$(dirname "$0")/.."
+if [ $# -ne 1 ] || ! git rev-parse --quiet --verify "$1^{commit}" >/dev/null; then
+    echo 'Name the commit of the previous release: sh examples/rolling-upgrade.sh COMMIT' >&2
+    exit 2
+fi
 old=$(mktemp -d)
 trap 'rm -rf "$old"' EXIT
-git archive "${1:-HEAD~1}" | tar -x -C "$old"
-(cd "$old" && mvn -q -B -Dquick -DskipTests -pl examples -am package)
-mvn -B -Pacceptance -pl ledger-core/server/cli -am -Dacceptance.excluded=none -Dit.test=RollingUpgradeIT \
-    -Dfailsafe.failIfNoSpecifiedTests=false -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false \
-    -Dtallystick.previous="$old/examples/target/lib/*" verify
+git archive "$1" | tar -x -C "$old"
+(cd "$old" && mvn -q -B -Dmaven.test.skip=true -pl examples,ledger-core/server/cli,examples/municipality/demo -am package)
+mvn -B -T1 -Pacceptance -pl examples,examples/municipality/demo -am -Dacceptance.excluded=none \
+    -Dit.test=RollingUpgradeIT,TownUpgradeIT -Dfailsafe.failIfNoSpecifiedTests=false \
+    -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dtallystick.previous="$old" verify
