@@ -27,6 +27,8 @@ import org.tallystick.contract.approvals.ApprovalsContract.StepTooLarge;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.batch.BatchContract.Part;
 import org.tallystick.internal.common.contract.SystemContext;
+import org.tallystick.internal.common.schema.ProtocolRule;
+import org.tallystick.internal.common.text.CallLimit;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -37,7 +39,8 @@ import org.tallystick.model.Receipt;
  * Executes the steps of approved orders.
  *
  * <p>A step is consumed only when it succeeds or a contract reverts it. Conditions that the submitter can cause (a low resource
- * limit, an exhausted quota) or wait for (an emergency stop) abort the whole transaction instead, so the step stays pending.
+ * limit, an exhausted quota) or wait for (an emergency stop, an index that is being built) abort the whole transaction
+ * instead, so the step stays pending.
  */
 record StepRules(OrderRepository book, DeviceRules devices, StateMap<StepOfOrder, StepFailure> failures) {
     /** Leaves space in a receipt for 32 length prefixes, and for the rest of a {@link StepResult}. */
@@ -101,7 +104,7 @@ record StepRules(OrderRepository book, DeviceRules devices, StateMap<StepOfOrder
             return new StepResult(
                     system.inOrder(order, preparedAt, inner -> callAll(inner, office, step)), Optional.empty());
         } catch (ContractRevert revert) {
-            if (isPaused(revert)) {
+            if (isPaused(revert) || needsUnfinishedIndex(revert, system)) {
                 throw revert;
             }
             ContractId contract = revert.contract().orElse(ApprovalsContract.ID);
@@ -118,6 +121,12 @@ record StepRules(OrderRepository book, DeviceRules devices, StateMap<StepOfOrder
     private static boolean isPaused(ContractRevert revert) {
         return revert.contract().equals(Optional.of(AccessContract.ID))
                 && revert.code().equals(AccessContract.Stopped.class.getSimpleName());
+    }
+
+    /** Below protocol 3, only a contract can have chosen that code. */
+    private static boolean needsUnfinishedIndex(ContractRevert revert, SystemContext context) {
+        return revert.code().equals(CallLimit.INDEX_NOT_READY.code())
+                && ProtocolRule.BUILT_INDEXES.appliesTo(context.config().parameters());
     }
 
     private static List<Bytes> callAll(SystemContext context, AccountId office, Step step) throws ContractRevert {

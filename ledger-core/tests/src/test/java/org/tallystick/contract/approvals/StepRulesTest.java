@@ -1,6 +1,7 @@
 package org.tallystick.contract.approvals;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.tallystick.contract.approvals.StaffedOffice.OFFICE;
 import static org.tallystick.contract.approvals.StaffedOffice.person;
@@ -34,9 +35,11 @@ import org.tallystick.contract.approvals.ApprovalsContract.StepDone;
 import org.tallystick.contract.approvals.ApprovalsContract.StepFailed;
 import org.tallystick.contract.approvals.ApprovalsContract.StepFailure;
 import org.tallystick.contract.approvals.ApprovalsContract.WrongOrderState;
+import org.tallystick.contract.batch.BatchContract.FillIndex;
 import org.tallystick.contract.batch.BatchContract.Part;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.QuotaRecords;
+import org.tallystick.fixtures.Parcels;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -194,6 +197,25 @@ class StepRulesTest {
         harness.advance(Duration.ofHours(1));
 
         assertThat(town.run(run).failure()).isEmpty();
+    }
+
+    @Test
+    void aStepWaitsWhileAnIndexThatItScansIsBuilt() throws ContractRevert {
+        ContractTestHarness withoutIndex = new ContractTestHarness(new Parcels.First());
+        withoutIndex.call(withoutIndex.account("clerk"), new Parcels.Load(0, 1_001, 0));
+        Parcels withIndex = new Parcels.Second();
+        StaffedOffice office = new StaffedOffice(new ContractTestHarness(withIndex));
+        office.harness.replaceState(withoutIndex.state());
+        Step scan = Step.of(List.of(new Parcels.Second.RequireFree(Parcels.DAYS)), type -> withIndex.codec());
+        Run run = office.approved(scan).get(0);
+
+        assertThatExceptionOfType(ContractRevert.class)
+                .isThrownBy(() -> office.run(run))
+                .extracting(ContractRevert::code)
+                .isEqualTo("index-not-ready");
+        office.harness.call(office.relay, new FillIndex("parcels", "parcels", 1, FillIndex.MAX_ROWS));
+
+        assertThat(office.run(run).failure()).isEmpty();
     }
 
     @Test
