@@ -23,6 +23,9 @@ record DeliveryOutcome(Kind kind, String problem) {
             "bridge ProofRejected",
             "members StateQuotaExceeded");
 
+    /** Any contract reverts with this code until the keepers have built its new index. */
+    private static final String INDEX_NOT_READY = "index-not-ready";
+
     /** The only event-specific proof error: the target's record has changed a value, or cannot hold it. */
     private static final Outcome.Reverted OTHER_CLAIM =
             new BridgeContract().codec().reverted(new BridgeContract.ProofRejected(BridgeContract.Fault.OTHER_CLAIM));
@@ -66,7 +69,8 @@ record DeliveryOutcome(Kind kind, String problem) {
         if (code.equals("bridge AlreadyAccepted")) {
             return of(Kind.REDUNDANT);
         }
-        Kind kind = COMMON_REVERTS.contains(code) && !reverted.equals(OTHER_CLAIM) ? Kind.BLOCKED : Kind.REJECTED;
+        boolean isCommon = COMMON_REVERTS.contains(code) || reverted.code().equals(INDEX_NOT_READY);
+        Kind kind = isCommon && !reverted.equals(OTHER_CLAIM) ? Kind.BLOCKED : Kind.REJECTED;
         String plain = code + reverted.message().map(": "::concat).orElse("");
         SchemaDecoder decoder = schemas.get(reverted.contract().name());
         try {

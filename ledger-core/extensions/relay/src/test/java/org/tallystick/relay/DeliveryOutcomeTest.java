@@ -33,6 +33,7 @@ class DeliveryOutcomeTest {
         "bridge, ClientFrozen,    BLOCKED",
         "bridge, OtherOrigin,     REJECTED",
         "access, Stopped,         BLOCKED",
+        "inbox,  index-not-ready, BLOCKED",
         "access, MissingRole,     REJECTED"
     })
     void aRevertBlocksOnlyIfEveryEventWouldMeetIt(String contract, String code, Kind expected) {

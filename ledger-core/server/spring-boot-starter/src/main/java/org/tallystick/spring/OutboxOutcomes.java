@@ -11,6 +11,7 @@ import org.tallystick.model.Outcome;
 /** Tells a contract's verdict on a call, which is final, from a condition of the ledger, which can pass. */
 final class OutboxOutcomes {
     private static final String UNKNOWN_CALLEE = "unknown-contract";
+    private static final String INDEX_NOT_READY = "index-not-ready";
     private static final String NO_CONTRACT = "a contract that it needs is not released";
 
     private OutboxOutcomes() {}
@@ -30,6 +31,8 @@ final class OutboxOutcomes {
                 return Optional.of("the state quota is used up");
             } else if (reverted.code().equals(UNKNOWN_CALLEE)) {
                 return Optional.of(NO_CONTRACT);
+            } else if (reverted.code().equals(INDEX_NOT_READY)) {
+                return Optional.of("an index is being built");
             }
         }
         return Optional.empty();

@@ -16,6 +16,7 @@ class OutboxOutcomesTest {
                         new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES),
                         new Outcome.Failed(Outcome.Cause.UNKNOWN_CONTRACT),
                         reverted("shipping", "unknown-contract"),
+                        reverted("shipping", "index-not-ready"),
                         reverted("access", "Stopped"),
                         reverted("members", "StateQuotaExceeded")))
                 .allMatch(outcome -> OutboxOutcomes.obstacle(outcome).isPresent())
