@@ -99,7 +99,8 @@ final class GapFiller {
 
     /**
      * What refuses a call without effect refuses the whole account, and is the result of the calls behind it. A node may hold them,
-     * and they would run if the gap were closed after all, so that result is indeterminate.
+     * and they would run if the gap were closed after all, so that result is indeterminate. A call that nobody has is signed
+     * again, and gets a verdict of its own.
      */
     void onFillerFailed(PendingCall filler) {
         Rejection refusal = filler.refusal()
@@ -111,10 +112,12 @@ final class GapFiller {
         long gap = sequenceOf(filler);
         for (PendingCall call : calls) {
             if (!call.hasEnded() && call.body().sequence() > gap) {
-                call.abandon(
-                        "it waits for an earlier transaction that was refused, " + refusal.reason() + ": "
-                                + refusal.message(),
-                        Optional.of(refusal));
+                if (!call.tryWithdraw()) {
+                    call.abandon(
+                            "it waits for an earlier transaction that was refused, " + refusal.reason() + ": "
+                                    + refusal.message(),
+                            Optional.of(refusal));
+                }
                 run.onEnded(call);
             }
         }

@@ -188,6 +188,19 @@ class RunTest extends PipelineFixture {
     }
 
     @Test
+    void aRefusedFillerLeavesNoDoubtAboutACallThatNobodyHas() {
+        List<CompletableFuture<SubmitResult>> calls = burst(2);
+        answer(0, rejected(Reason.QUOTA_EXCEEDED));
+        run(FILL_DELAY);
+        assertThat(positions()).containsExactly("0/1:1", "0/0:-1");
+        answer(0, rejected(Reason.BUSY));
+
+        answerAll(rejected(Reason.QUOTA_EXCEEDED));
+
+        assertThat(outcomes(calls)).containsExactly("QUOTA_EXCEEDED", "QUOTA_EXCEEDED");
+    }
+
+    @Test
     void aCallThatExpiresWhileItWaitsLeavesNoGap() {
         backend.parameters = Parameters.DEFAULT.toBuilder().maxLanes(1).build();
         burst(1);
