@@ -120,7 +120,8 @@ final class FieldIndex {
 
     /** Returns the state keys of all entries that a scan must read from the table; throws if they are too many. */
     private List<Bytes> scannableUncoveredKeys(StateReader state) {
-        if (!ProtocolAware.applies(ProtocolRule.BUILT_INDEXES, state)) {
+        boolean isPast = state instanceof ProtocolAware aware && aware.isPastState(); // which no keeper can index
+        if (isPast || !ProtocolAware.applies(ProtocolRule.BUILT_INDEXES, state)) {
             return uncoveredKeys(state, Integer.MAX_VALUE);
         }
         List<Bytes> uncovered = uncoveredKeys(state, IndexBackfill.MAX_UNINDEXED + 1);

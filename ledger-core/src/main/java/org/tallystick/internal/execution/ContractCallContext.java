@@ -285,7 +285,7 @@ sealed class ContractCallContext implements DecisionContext, BridgeContext, Prot
     @Override
     public ContractStateReader readOnlyStateOf(ContractId of) {
         return new ContractStateReader(
-                contracts, of, this::read, meter, 0, Optional.empty(), this::requireNoReentry, false);
+                contracts, of, this::read, meter, 0, Optional.empty(), this::requireNoReentry, false, false);
     }
 
     @Override

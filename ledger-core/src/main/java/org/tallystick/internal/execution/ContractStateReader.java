@@ -47,7 +47,8 @@ public record ContractStateReader(
         int depth,
         Optional<AccountId> reader,
         ReentryGuard guard,
-        boolean isResultOnly)
+        boolean isResultOnly,
+        boolean isPastState)
         implements StateReader, QueryContext, ProtocolAware {
     /** Knows the contracts whose calls are in progress. */
     public interface ReentryGuard {
@@ -75,17 +76,23 @@ public record ContractStateReader(
             Function<HashedKey, Bytes> state,
             ResourceMeter meter,
             int depth) {
-        this(contracts, contract, state, meter, depth, Optional.empty(), ReentryGuard.NONE, false);
+        this(contracts, contract, state, meter, depth, Optional.empty(), ReentryGuard.NONE, false, false);
     }
 
     /** Returns a copy that queries on behalf of the given gateway reader, if any. */
     public ContractStateReader withReader(Optional<AccountId> account) {
-        return new ContractStateReader(contracts, contract, state, meter, depth, account, guard, isResultOnly);
+        return new ContractStateReader(
+                contracts, contract, state, meter, depth, account, guard, isResultOnly, isPastState);
     }
 
     /** Returns a reader for a query that is neither paid for nor proven. */
     public ContractStateReader forResultOnly() {
-        return new ContractStateReader(contracts, contract, state, meter, depth, reader, guard, true);
+        return new ContractStateReader(contracts, contract, state, meter, depth, reader, guard, true, isPastState);
+    }
+
+    /** Returns a reader for a query of the state after an earlier block. */
+    public ContractStateReader forPastState() {
+        return new ContractStateReader(contracts, contract, state, meter, depth, reader, guard, isResultOnly, true);
     }
 
     @Override
@@ -119,7 +126,8 @@ public record ContractStateReader(
                 other,
                 () -> other.answer(
                         query,
-                        new ContractStateReader(contracts, other.id(), state, meter, depth + 1, reader, guard, false)));
+                        new ContractStateReader(
+                                contracts, other.id(), state, meter, depth + 1, reader, guard, false, isPastState)));
     }
 
     @Override

@@ -26,6 +26,7 @@ import org.tallystick.api.FinalBlock;
 import org.tallystick.api.IndexBuild;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
+import org.tallystick.api.Retention;
 import org.tallystick.api.RevertedException;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.access.AccessContract;
@@ -167,6 +168,24 @@ class IndexBuildTest {
         writer.call(new FillIndex("parcels", "parcels", 1, 1)).join();
         assertComplete(2_001);
         assertThatThrownBy(writer.call(new RequireFree(7))::join).hasMessageContaining("DayTaken");
+    }
+
+    @Test
+    void aQueryOfAnEarlierStateReadsTheRowsThatNoKeeperCanIndexAnyMore() {
+        startWithoutKeeper();
+        cluster.stop(0);
+        ledger = cluster.start(
+                0, builder -> builder.contract(new Parcels.Second()).retention(Retention.ARCHIVE));
+        cluster.awaitRunning();
+        writer = ledger.account(cluster.governorKey(0));
+        loadAndRelease(1_100);
+        long beforeTheBuild = ledger.head().height();
+        writer.call(STEP).join();
+        writer.call(STEP).join();
+
+        assertThat(ledger.state().atHeight(beforeTheBuild).query(new OnDay(7)).join())
+                .hasSize(11)
+                .isEqualTo(ledger.query(new OnDay(7)).join());
     }
 
     @Test

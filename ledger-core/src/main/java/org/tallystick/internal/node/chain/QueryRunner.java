@@ -44,7 +44,8 @@ public record QueryRunner(ContractSet contracts, BlockState head, Optional<Accou
         }
         Parameters parameters = head.epochInfo().config().parameters();
         ContractStateReader exact = new ContractStateReader(contracts, id, state::get).withReader(reader);
-        StateReader nodeReads = isProven ? exact : exact.forResultOnly();
+        ContractStateReader ofHead = isProven ? exact : exact.forResultOnly();
+        StateReader nodeReads = at.height() < head.height() ? ofHead.forPastState() : ofHead;
         try {
             return new QueryResult.Answer(contracts.query(contract, request, nodeReads, parameters), at);
         } catch (ContractRevert e) {
