@@ -13,8 +13,11 @@ import org.tallystick.support.Experimental;
  */
 @Experimental
 public final class IndexBackfill {
-    /** The most rows that a scan reads from the table because they are not indexed yet, from protocol 3. */
-    public static final int MAX_UNINDEXED = 1_000;
+    /**
+     * The most rows that a scan reads from the table because they are not indexed yet, from protocol 3. They fit a proof together
+     * with the longest page.
+     */
+    public static final int MAX_UNINDEXED = 100;
 
     private final String table;
     private final int number;

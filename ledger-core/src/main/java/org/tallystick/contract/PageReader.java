@@ -16,7 +16,7 @@ final class PageReader<K, V> implements KeyIndex.Visitor {
     /** A page ends with the entry that brings its keys and values to this size. */
     private static final int FULL_BYTES = 256 << 10;
 
-    /** A proof holds 1,000 values. The rest is for the search for the next key, and for the query's other reads. */
+    /** A proof holds 1,000 values. The rest is for unindexed rows, the search for the next key, and the query's other reads. */
     private static final int FULL_READS = 800;
 
     private final StateReader state;

@@ -194,7 +194,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
      * Declares an automatically maintained secondary index over fields of a table. An entry is omitted if an indexed field is
      * an empty {@code Optional}, or the entry is a variant of a sealed interface without that field. Later versions must
      * declare a table's existing indexes in the same order, and may append others. The keepers then index the existing
-     * entries; while more than 1,000 are left, a scan reverts the call or query with {@code index-not-ready}.
+     * entries; while more than 100 are left, a scan reverts the call or query with {@code index-not-ready}.
      *
      * @param table made by {@link #table}; it has at most 8 indexes
      * @param fields 1 to 8 paths such as {@code value.author} or {@code key.day}, whose declared limits are at most 255 bytes

@@ -16,6 +16,7 @@ import org.tallystick.api.KeyRange;
 import org.tallystick.api.KeyValueStore;
 import org.tallystick.api.LedgerClient;
 import org.tallystick.api.RevertedException;
+import org.tallystick.contract.IndexBackfill;
 import org.tallystick.contract.Page;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.batch.BatchContract;
@@ -93,24 +94,30 @@ class VerifiedPagesTest extends RemoteFixture {
     }
 
     @Test
-    void aQueryWhoseUnindexedRowsDoNotFitAProofSucceedsOnceTheyAreIndexed() {
+    void theLongestPageOfAnUnfinishedIndexIsProvenOnceTheIndexIsUsable() {
         first.publicScope("");
         open(Town.node(directory, genesis -> genesis.protocol(3), new Parcels.First())
                 .contract(new Parcels.Second()));
-        Town.call(node, new Parcels.Load(0, 990, 0));
+        Town.call(node, new Parcels.Load(0, 1_000, 0));
+        Town.call(node, new Parcels.Load(1_000, IndexBackfill.MAX_UNINDEXED + 1, 0));
         Town.release(node, new Parcels.Second());
-        var query = new Parcels.Second.OnDay(7);
         await().atMost(Duration.ofSeconds(20))
                 .until(() -> !node.state().indexBuilds().join().isEmpty());
-        assertThat(node.state().indexBuilds().join()).allMatch(build -> build.isUsable());
-        assertThat(node.query(query).join()).hasSize(10);
+        Town.call(node, new BatchContract.FillIndex("parcels", "parcels", 1, 1_000));
+        var query = new Parcels.Second.ByDay(Optional.empty());
 
         RemoteLedger remote = connect(first.uri());
-        assertThatThrownBy(remote.query(query)::join).hasMessageContaining("retry once a keeper has built that");
+        assertThatThrownBy(remote.query(query)::join)
+                .cause()
+                .isInstanceOfSatisfying(
+                        RevertedException.class,
+                        reverted -> assertThat(reverted.code()).isEqualTo("index-not-ready"));
 
-        Town.call(node, new BatchContract.FillIndex("parcels", "parcels", 1, 1_000));
+        Town.call(node, new BatchContract.FillIndex("parcels", "parcels", 1, 1));
         remote.awaitPosition(node.positionToken().join()).join();
-        assertThat(remote.query(query).join()).hasSize(10);
+        Page<Long, Parcels.Parcel> page = remote.query(query).join();
+        assertThat(page).isEqualTo(node.query(query).join());
+        assertThat(page.entries()).hasSizeGreaterThan(700);
     }
 
     private static List<String> keysOf(CompletableFuture<KeyValueContract.Page> page) {

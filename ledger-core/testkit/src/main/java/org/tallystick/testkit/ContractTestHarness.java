@@ -268,7 +268,7 @@ public final class ContractTestHarness {
 
     /**
      * Activates a contract's next version, or a new contract. The state is preserved. An index that it adds is usable at once:
-     * if the table has more than 1,000 rows, this builds it as the keepers would, without advancing the clock. With an economy,
+     * if the table has more than 100 rows, this builds it as the keepers would, without advancing the clock. With an economy,
      * the sender of the last call pays for that.
      *
      * @throws IllegalArgumentException with all findings, if a ledger with the earlier versions would reject the release

@@ -141,7 +141,7 @@ class IndexBuildTest {
     }
 
     @Test
-    void itsUseFailsByNameUntilAThousandRowsAreLeft() {
+    void itsUseFailsByNameUntilAHundredRowsAreLeft() {
         startWithoutKeeper();
         assertThat(ledger.governance()
                         .review(List.of(LedgerGovernance.codeOf(new Parcels.Second())), Locale.ENGLISH)
@@ -149,13 +149,13 @@ class IndexBuildTest {
                         .get(0)
                         .difference())
                 .anyMatch(line -> line.contains("index by value.day") && line.contains("keepers build it"));
-        loadAndRelease(2_001);
+        loadAndRelease(1_101);
         assertThat(writer.call(STEP).join().value()).isEqualTo(1_000);
 
         assertThat(builds())
                 .singleElement()
                 .extracting(IndexBuild::describe)
-                .isEqualTo("parcels.parcels by value.day: 1,000 rows indexed, 1,001 left");
+                .isEqualTo("parcels.parcels by value.day: 1,000 rows indexed, 101 left");
         for (var use : List.of(ledger.query(new OnDay(7)), writer.call(new RequireFree(7)))) {
             assertThatThrownBy(use::join)
                     .cause()
@@ -166,7 +166,7 @@ class IndexBuildTest {
         }
 
         writer.call(new FillIndex("parcels", "parcels", 1, 1)).join();
-        assertComplete(2_001);
+        assertComplete(1_101);
         assertThatThrownBy(writer.call(new RequireFree(7))::join).hasMessageContaining("DayTaken");
     }
 

@@ -56,7 +56,7 @@ public enum ProtocolRule {
     /** A sender may sign the Merkle root of several transactions, instead of each one. */
     BATCH_SIGNATURES(3),
 
-    /** Keepers build an index that a release adds, and a scan of it fails while more than 1,000 rows are not indexed. */
+    /** Keepers build an index that a release adds, and a scan of it fails while more than 100 rows are not indexed. */
     BUILT_INDEXES(3);
 
     private final int since;

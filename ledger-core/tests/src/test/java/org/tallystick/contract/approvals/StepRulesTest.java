@@ -20,6 +20,7 @@ import org.tallystick.api.CallBatch;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.IndexBackfill;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.approvals.ApprovalsContract.FailureOf;
 import org.tallystick.contract.approvals.ApprovalsContract.NeedsOwnTransaction;
@@ -202,7 +203,7 @@ class StepRulesTest {
     @Test
     void aStepWaitsWhileAnIndexThatItScansIsBuilt() throws ContractRevert {
         ContractTestHarness withoutIndex = new ContractTestHarness(new Parcels.First());
-        withoutIndex.call(withoutIndex.account("clerk"), new Parcels.Load(0, 1_001, 0));
+        withoutIndex.call(withoutIndex.account("clerk"), new Parcels.Load(0, IndexBackfill.MAX_UNINDEXED + 1, 0));
         Parcels withIndex = new Parcels.Second();
         StaffedOffice office = new StaffedOffice(new ContractTestHarness(withIndex));
         office.harness.replaceState(withoutIndex.state());

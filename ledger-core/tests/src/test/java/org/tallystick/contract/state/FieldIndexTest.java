@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.IndexBackfill;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.fixtures.Parcels;
 import org.tallystick.internal.common.schema.SchemaDifference;
@@ -55,8 +56,13 @@ class FieldIndexTest {
                 assertDueLists(random);
             }
         }
+        while (model.size() > IndexBackfill.MAX_UNINDEXED) { // or the harness would build the new index
+            InvoiceId id = List.copyOf(model.keySet()).get(random.nextInt(model.size()));
+            harness.call(clerk, new Invoices.Remove(id));
+            model.remove(id);
+        }
         harness.upgrade(new Invoices.Second());
-        for (int step = 0; step < 60; step++) { // the new index covers the table after about 35
+        for (int step = 0; step < 60; step++) { // the new index covers the table after about 25
             assertListOf(DEBTORS.get(random.nextInt(DEBTORS.size())));
             changeAtRandom(random);
         }
