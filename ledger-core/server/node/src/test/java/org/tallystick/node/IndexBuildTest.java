@@ -26,6 +26,7 @@ import org.tallystick.api.FinalBlock;
 import org.tallystick.api.IndexBuild;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
+import org.tallystick.api.Retention;
 import org.tallystick.api.RevertedException;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.access.AccessContract;
@@ -140,7 +141,7 @@ class IndexBuildTest {
     }
 
     @Test
-    void itsUseFailsByNameUntilAThousandRowsAreLeft() {
+    void itsUseFailsByNameUntilAHundredRowsAreLeft() {
         startWithoutKeeper();
         assertThat(ledger.governance()
                         .review(List.of(LedgerGovernance.codeOf(new Parcels.Second())), Locale.ENGLISH)
@@ -148,13 +149,13 @@ class IndexBuildTest {
                         .get(0)
                         .difference())
                 .anyMatch(line -> line.contains("index by value.day") && line.contains("keepers build it"));
-        loadAndRelease(2_001);
+        loadAndRelease(1_101);
         assertThat(writer.call(STEP).join().value()).isEqualTo(1_000);
 
         assertThat(builds())
                 .singleElement()
                 .extracting(IndexBuild::describe)
-                .isEqualTo("parcels.parcels by value.day: 1,000 rows indexed, 1,001 left");
+                .isEqualTo("parcels.parcels by value.day: 1,000 rows indexed, 101 left");
         for (var use : List.of(ledger.query(new OnDay(7)), writer.call(new RequireFree(7)))) {
             assertThatThrownBy(use::join)
                     .cause()
@@ -165,8 +166,26 @@ class IndexBuildTest {
         }
 
         writer.call(new FillIndex("parcels", "parcels", 1, 1)).join();
-        assertComplete(2_001);
+        assertComplete(1_101);
         assertThatThrownBy(writer.call(new RequireFree(7))::join).hasMessageContaining("DayTaken");
+    }
+
+    @Test
+    void aQueryOfAnEarlierStateReadsTheRowsThatNoKeeperCanIndexAnyMore() {
+        startWithoutKeeper();
+        cluster.stop(0);
+        ledger = cluster.start(
+                0, builder -> builder.contract(new Parcels.Second()).retention(Retention.ARCHIVE));
+        cluster.awaitRunning();
+        writer = ledger.account(cluster.governorKey(0));
+        loadAndRelease(1_100);
+        long beforeTheBuild = ledger.head().height();
+        writer.call(STEP).join();
+        writer.call(STEP).join();
+
+        assertThat(ledger.state().atHeight(beforeTheBuild).query(new OnDay(7)).join())
+                .hasSize(11)
+                .isEqualTo(ledger.query(new OnDay(7)).join());
     }
 
     @Test
