@@ -77,7 +77,7 @@ import org.tallystick.support.internal.Throwables;
  *         .gateways("https://one.example.org", "https://two.example.org")
  *         .signIn(key)
  *         .connect()) {
- *     long number = ledger.account(key).call(new Guestbook.Write("Hello")).join().resultOrThrow();
+ *     long number = ledger.account(key).call(new Guestbook.Write("Hello")).join().value();
  * }
  * }</pre>
  *
