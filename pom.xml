@@ -725,6 +725,19 @@
                 </exclusion>
               </exclusions>
             </dependency>
+            <dependency>
+              <!-- Contains Netty's NOTICE and the licence texts that it names, which Netty's other jars lack. -->
+              <groupId>io.netty</groupId>
+              <artifactId>netty-codec-native-quic</artifactId>
+              <version>${netty.version}</version>
+              <classifier>linux-x86_64</classifier>
+              <exclusions>
+                <exclusion>
+                  <groupId>*</groupId>
+                  <artifactId>*</artifactId>
+                </exclusion>
+              </exclusions>
+            </dependency>
           </dependencies>
           <executions>
             <execution>
@@ -741,7 +754,7 @@
                   <copy file="${maven.multiModuleProjectDirectory}/LICENSE" todir="${project.build.directory}/legal" />
                   <java sourcefile="${tools}/CollectLicenses.java" classpathref="maven.plugin.classpath"
                         jvm="${java.home}/bin/java" fork="true" failonerror="true">
-                    <arg file="${tools}/components.txt" />
+                    <arg file="${tools}" />
                     <arg file="${project.build.directory}/legal" />
                     <arg pathref="maven.runtime.classpath" />
                     <arg value="${archive.omits}" />

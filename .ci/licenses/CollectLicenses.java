@@ -16,17 +16,20 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * Writes {@code THIRD-PARTY.txt} and the folder {@code licenses} of an archive, and fails if a library has no licence text.
+ * Writes {@code THIRD-PARTY.txt} and the folder {@code licenses} of an archive. Fails if a library has no licence text, or
+ * if it is under the Apache License and has neither a NOTICE nor a row in {@code notices.txt}.
  *
- * <p>A library gets the licence and notice files of its own jar, and a standard text for each of its rows in {@code components.txt}.
- * The standard texts are those of the SPDX License List, which CycloneDX's jar on the class path contains.
+ * <p>A library gets the licence and notice files of its own jar, its maker's files that {@code notices.txt} names, and a
+ * standard text for each of its rows in {@code components.txt}. The standard texts are those of the SPDX License List, which
+ * CycloneDX's jar on the class path contains.
  *
- * <p>Arguments: {@code components.txt}, the output directory, the archive's class path, and a regular expression for the artifact ids
- * that the archive leaves out.
+ * <p>Arguments: the folder of those two files, the output directory, the archive's class path, and a regular expression for the
+ * artifact ids that the archive leaves out.
  */
 final class CollectLicenses {
     private static final Pattern LEGAL_FILE =
             Pattern.compile("(?i)(?!.*\\.class$)(.*/)?[^/]*(licen[cs]e|notice|copying)[^/]*");
+    private static final Pattern NOTICE_FILE = Pattern.compile("(?i).*notice[^/]*");
     private static final Pattern SAMPLE_COPYRIGHT = Pattern.compile("(?m)^Copyright \\(c\\) .*\\n+");
     private static final String INTRODUCTION = """
             Third-party libraries
@@ -37,14 +40,6 @@ final class CollectLicenses {
 
     /** A row of {@code components.txt}. */
     private record BundledCode(String artifacts, String name, String license, String copyright, String source) {
-        static BundledCode parse(String row) {
-            String[] cells = row.split(" \\| ");
-            if (cells.length != 5) {
-                throw new IllegalArgumentException("This row of components.txt does not have five cells: " + row);
-            }
-            return new BundledCode(cells[0], cells[1], cells[2], cells[3], cells[4]);
-        }
-
         String fileName() {
             return name.replace(' ', '-') + "." + license + ".txt";
         }
@@ -63,14 +58,42 @@ final class CollectLicenses {
         }
     }
 
+    /** A row of {@code notices.txt}. */
+    private record MakersFiles(String artifacts, String origin, String names) {
+        SortedMap<String, byte[]> read(Path tools) throws IOException {
+            SortedMap<String, byte[]> files = new TreeMap<>();
+            if (origin.equals("none")) {
+                return files;
+            }
+            for (String name : names.split(" ")) {
+                files.put(name, origin.equals("copies") ? Files.readAllBytes(tools.resolve("copies/" + name)) : inJar(name));
+            }
+            return files;
+        }
+
+        private byte[] inJar(String name) throws IOException {
+            for (String element : System.getProperty("java.class.path").split(File.pathSeparator)) {
+                Path jar = Path.of(element);
+                byte[] content = artifactOf(jar).equals(origin) ? legalFilesIn(jar).get(name) : null;
+                if (content != null) {
+                    return content;
+                }
+            }
+            throw new IllegalArgumentException("No jar of " + origin + " on the plugin's class path has " + name);
+        }
+    }
+
     public static void main(String[] args) throws IOException {
-        List<BundledCode> components = Files.readAllLines(Path.of(args[0])).stream()
-                .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                .map(BundledCode::parse)
+        Path tools = Path.of(args[0]);
+        List<BundledCode> components = rows(tools.resolve("components.txt"), 5).stream()
+                .map(cells -> new BundledCode(cells[0], cells[1], cells[2], cells[3], cells[4]))
+                .toList();
+        List<MakersFiles> notices = rows(tools.resolve("notices.txt"), 3).stream()
+                .map(cells -> new MakersFiles(cells[0], cells[1], cells[2]))
                 .toList();
         Path output = Path.of(args[1]);
         StringBuilder index = new StringBuilder(INTRODUCTION);
-        List<String> unlicensed = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
         for (Map.Entry<String, Path> library : libraries(args[2], args[3]).entrySet()) {
             String artifact = library.getKey();
             SortedMap<String, byte[]> files = legalFilesIn(library.getValue());
@@ -79,8 +102,17 @@ final class CollectLicenses {
                     files.put(component.fileName(), component.text());
                 }
             }
-            if (files.keySet().stream().allMatch(name -> name.matches("(?i).*notice[^/]*"))) {
-                unlicensed.add(artifact);
+            boolean isNoticeKnown = files.keySet().stream().anyMatch(NOTICE_FILE.asMatchPredicate());
+            for (MakersFiles row : notices) {
+                if (artifact.matches(row.artifacts())) {
+                    files.putAll(row.read(tools));
+                    isNoticeKnown = true;
+                }
+            }
+            if (files.keySet().stream().allMatch(NOTICE_FILE.asMatchPredicate())) {
+                problems.add("The jar of " + artifact + " has no licence text. Add a row to components.txt.");
+            } else if (!isNoticeKnown && files.values().stream().anyMatch(CollectLicenses::isApacheLicense)) {
+                problems.add("The jar of " + artifact + " has no NOTICE. Look in its sources, and add a row to notices.txt.");
             }
             index.append('\n').append(artifact).append('\n');
             for (Map.Entry<String, byte[]> file : files.entrySet()) {
@@ -90,18 +122,41 @@ final class CollectLicenses {
                 index.append("  ").append(name).append('\n');
             }
         }
-        if (!unlicensed.isEmpty()) {
-            throw new IllegalStateException("The jars of " + unlicensed + " have no licence text. Add rows to " + args[0]);
+        if (!problems.isEmpty()) {
+            throw new IllegalStateException("See " + tools + ":\n" + String.join("\n", problems));
         }
         Files.writeString(output.resolve("THIRD-PARTY.txt"), index);
     }
 
-    /** Returns the third-party jars by artifact id. In a Maven repository, a jar's path ends with ARTIFACT/VERSION/FILE. */
+    private static List<String[]> rows(Path table, int cellCount) throws IOException {
+        List<String[]> rows = new ArrayList<>();
+        for (String line : Files.readAllLines(table)) {
+            if (!line.isBlank() && !line.startsWith("#")) {
+                String[] cells = line.split(" \\| ");
+                if (cells.length != cellCount) {
+                    throw new IllegalArgumentException("This row of " + table + " does not have " + cellCount + " cells: " + line);
+                }
+                rows.add(cells);
+            }
+        }
+        return rows;
+    }
+
+    private static boolean isApacheLicense(byte[] text) {
+        return new String(text, UTF_8).contains("Apache License");
+    }
+
+    /** In a Maven repository, a jar's path ends with ARTIFACT/VERSION/FILE. */
+    private static String artifactOf(Path jar) {
+        return jar.getParent().getParent().getFileName().toString();
+    }
+
+    /** Returns the third-party jars by artifact id. */
     private static SortedMap<String, Path> libraries(String classPath, String omitted) {
         SortedMap<String, Path> libraries = new TreeMap<>();
         for (String element : classPath.split(File.pathSeparator)) {
             Path jar = Path.of(element);
-            String artifact = jar.getParent().getParent().getFileName().toString();
+            String artifact = artifactOf(jar);
             boolean isOurs = jar.getParent().endsWith("target") || artifact.startsWith("tallystick");
             if (!isOurs && !artifact.matches(omitted)) {
                 libraries.put(artifact, jar);
