@@ -80,6 +80,12 @@ class QualificationScriptTest {
     }
 
     @Test
+    void theUpgradeIsAPartInARepositoryWithoutTags() throws Exception {
+        assertThat(shell("sh .ci/qualify --list").output())
+                .containsPattern("(?m)^upgrade sh examples/rolling-upgrade.sh [0-9a-f]{9}$");
+    }
+
+    @Test
     void resumesWithThePartsThatHaveNotPassed() throws Exception {
         stub("fuzz", "echo 'no findings'");
         stub("platforms", "echo \"tested $1\"");
