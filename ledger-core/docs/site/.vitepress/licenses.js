@@ -37,8 +37,9 @@ function licenseOf(folder) {
 }
 
 /**
- * Returns the folders of the libraries that Vite cannot see, since they are inside the files of other packages: those in
- * Mermaid's script, and the theme's icons. They are the `dependencies` of package.json, installed only for their licences.
+ * Returns the folders of the libraries that Vite cannot see, since they are inside the files of other packages: those
+ * in Mermaid's script, and the theme's icons. They are the `dependencies` of package.json, installed only for their
+ * licences.
  */
 function embeddedPackages() {
   const { dependencies, devDependencies, embeddedIn } = manifestOf(SITE);
