@@ -105,8 +105,12 @@ public final class DurableVoteState {
             nextPosition = entry.position();
             ByteBuffer data = ByteBuffer.wrap(entry.data());
             if (data.remaining() == POSITION_RECORD_BYTES && data.get() == POSITION_RECORD) {
-                remember(new SigningPosition(0, data.getLong(), data.getInt()));
-                continue;
+                long view = data.getLong();
+                int step = data.getInt();
+                if (view >= 0 && step >= 0) {
+                    remember(new SigningPosition(0, view, step));
+                    continue;
+                }
             }
             ToolkitMessage message = codec.decode(Bytes.wrap(entry.data())).orElse(null);
             if (message instanceof ToolkitMessage.BlockResponse response) {

@@ -66,6 +66,15 @@ final class CommitBuffer {
         generation.end = end;
     }
 
+    /** Adds a batch that was read from the commit log. Returns false, without a change, if it is malformed. */
+    boolean addIfWellFormed(byte[] batch) {
+        boolean isWellFormed = SerializedBatch.isWellFormed(batch, families);
+        if (isWellFormed) {
+            add(batch);
+        }
+        return isWellFormed;
+    }
+
     synchronized boolean isEmpty() {
         return current.end == 0;
     }

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.OptionalInt;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 import org.tallystick.support.AtomicFiles;
 import org.tallystick.support.internal.Interrupts;
@@ -61,9 +61,11 @@ final class CommitLog implements AutoCloseable {
      *
      * @param salt the salt in the database, or null if it has none
      * @param durableEnd the offset up to which frames are known to be durable
+     * @param batches takes a batch, or returns false if it is malformed
      * @return the offset of that frame if it was durable; empty if the log ends there
      */
-    static OptionalInt replay(Path database, byte[] salt, int durableEnd, Consumer<byte[]> batches) throws IOException {
+    static OptionalInt replay(Path database, byte[] salt, int durableEnd, Predicate<byte[]> batches)
+            throws IOException {
         Path file = database.resolve(FILE);
         if (salt == null || Files.notExists(file)) {
             return durableEnd > 0 ? OptionalInt.of(0) : OptionalInt.empty();
@@ -75,7 +77,9 @@ final class CommitLog implements AutoCloseable {
         });
         int offset = 0;
         for (byte[] batch = batchAt(in, 0, salt); batch != null; batch = batchAt(in, offset, salt)) {
-            batches.accept(batch);
+            if (!batches.test(batch)) {
+                return OptionalInt.of(offset); // its checksum matches, so it is not torn
+            }
             offset += FRAME_HEADER + batch.length;
         }
         if (offset < durableEnd) {

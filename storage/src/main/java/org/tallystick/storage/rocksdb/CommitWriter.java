@@ -72,7 +72,7 @@ final class CommitWriter implements AutoCloseable {
             if (salt == null) {
                 DurabilityMark.reset(directory.resolve("db"));
             }
-            CommitLog.replay(directory.resolve("db"), salt, /* durableEnd= */ 0, buffer::add);
+            CommitLog.replay(directory.resolve("db"), salt, /* durableEnd= */ 0, buffer::addIfWellFormed);
             flushAndRelease();
         });
     }

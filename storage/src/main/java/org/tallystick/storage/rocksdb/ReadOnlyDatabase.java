@@ -61,7 +61,7 @@ final class ReadOnlyDatabase implements LedgerStore.Snapshot {
             losses.add("the write-ahead log in " + directory + " is corrupt or incomplete: the changes after number "
                     + recovered + " are lost, up to at least number " + durable);
         }
-        CommitLog.replay(directory, salt, mark.logEnd(salt), buffer::add)
+        CommitLog.replay(directory, salt, mark.logEnd(salt), buffer::addIfWellFormed)
                 .ifPresent(offset -> losses.add(describeLoss(directory.resolve(CommitLog.FILE), offset)));
     }
 

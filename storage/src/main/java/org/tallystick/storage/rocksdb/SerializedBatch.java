@@ -62,6 +62,47 @@ final class SerializedBatch {
         return Math.toIntExact(size);
     }
 
+    /** Returns whether bytes consist of a header and complete changes, in column families below a bound. */
+    static boolean isWellFormed(byte[] batch, int familyBound) {
+        if (batch.length < HEADER) {
+            return false;
+        }
+        ByteBuffer in = ByteBuffer.wrap(batch).position(HEADER);
+        while (in.hasRemaining()) {
+            byte kind = in.get();
+            boolean isChange = (kind == PUT || kind == DELETE)
+                    && readVarint(in, familyBound - 1) >= 0
+                    && skipBytes(in, WriteBatch.MAX_KEY)
+                    && (kind == DELETE || skipBytes(in, batch.length));
+            if (!isChange) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean skipBytes(ByteBuffer in, int maxLength) {
+        int length = readVarint(in, maxLength);
+        if (length < 0 || length > in.remaining()) {
+            return false;
+        }
+        in.position(in.position() + length);
+        return true;
+    }
+
+    /** Returns -1 unless a number up to a maximum follows in its shortest form. */
+    private static int readVarint(ByteBuffer in, int max) {
+        long number = 0;
+        for (int size = 1; size <= varintSize(max) && in.hasRemaining(); size++) {
+            byte next = in.get();
+            number |= (next & 0x7FL) << (7 * (size - 1));
+            if (next >= 0) {
+                return number <= max && size == varintSize((int) number) ? (int) number : -1;
+            }
+        }
+        return -1;
+    }
+
     /** One byte per seven significant bits, and one for zero. */
     static int varintSize(int number) {
         return (38 - Integer.numberOfLeadingZeros(number | 1)) / 7;

@@ -245,8 +245,8 @@ public record ChainReader(StoreReader store) {
 
     public Optional<SignedTransaction> transaction(Hash transactionId) {
         return location(transactionId)
-                .flatMap(place -> transactions(place.height())
-                        .map(all -> all.get(place.index()).transaction()));
+                .flatMap(place ->
+                        transactions(place.height()).map(all -> place.in(all).transaction()));
     }
 
     Optional<Columns.Location> location(Hash transactionId) {

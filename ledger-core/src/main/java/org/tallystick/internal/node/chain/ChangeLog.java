@@ -1,6 +1,5 @@
 package org.tallystick.internal.node.chain;
 
-import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -45,7 +44,7 @@ final class ChangeLog {
         this.store = store;
         this.enabled = enabled;
         scan((key, value) -> {
-            track(new StoredRow(ByteBuffer.wrap(key).getLong(), value.length));
+            track(new StoredRow(Columns.toHeight(key), value.length));
             return true;
         });
     }

@@ -1,6 +1,7 @@
 package org.tallystick.internal.node.chain;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
@@ -45,12 +46,23 @@ final class Columns {
     }
 
     static long toHeight(byte[] key) {
+        if (key.length < Long.BYTES) {
+            throw ChainReader.corrupt("height of " + key.length + " bytes", null);
+        }
         return ByteBuffer.wrap(key).getLong();
     }
 
     record Location(long height, int index) {
         byte[] encode() {
             return new CanonicalWriter(12).u64(height).u32(index).toArray();
+        }
+
+        /** Returns the transaction among those of its block. Throws CORRUPT if the block has too few. */
+        <T> T in(List<T> transactions) {
+            if (index >= transactions.size()) {
+                throw ChainReader.corrupt("transaction " + index + " of block " + height, null);
+            }
+            return transactions.get(index);
         }
 
         static Location decode(Bytes value) throws MalformedException {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -181,15 +182,32 @@ public final class FinalChain {
             throw new MalformedException("the state has root " + tree.root() + ", but the last block, " + height
                     + ", has " + header.stateRoot());
         }
-        EpochInfo epochInfo = EpochConfigResolver.at(genesis, height, state);
+        EpochInfo epochInfo = decodeState(tree, state, reads -> EpochConfigResolver.at(genesis, height, reads));
         if (!ConfigCodec.hash(epochInfo.config()).equals(header.nextConfigHash())) {
             throw new MalformedException(
                     "the state's validators and parameters differ from those that block " + height + " announces");
         }
         Versions versions = genesis.lists(RegistryContract.ID)
-                ? RegistryState.versions(state.of(RegistryContract.ID))
+                ? decodeState(tree, state, reads -> RegistryState.versions(reads.of(RegistryContract.ID)))
                 : Versions.NONE;
         return new BlockState(header, HeaderCodec.hash(header), tree, history, state, epochInfo, versions, hashes::at);
+    }
+
+    /**
+     * Decodes values of the state. If that fails, the trie decides whether they are corrupt: an intact value that another version
+     * has written must not lead to quarantine.
+     */
+    private <T> T decodeState(StateTree tree, StateReads state, Function<StateReads, T> decoder) {
+        List<Hash> keys = new ArrayList<>();
+        try {
+            return decoder.apply(key -> {
+                keys.add(key.hash());
+                return state.get(key);
+            });
+        } catch (IllegalStateException e) {
+            keys.forEach(key -> tree.prove(key, store)); // throws CORRUPT unless the stored values give the root
+            throw e;
+        }
     }
 
     /**

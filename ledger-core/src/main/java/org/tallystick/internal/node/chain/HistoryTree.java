@@ -195,6 +195,8 @@ record HistoryTree(StoreReader store) {
         byte[] stored = store.get(ColumnFamily.HISTORY, key(level, from >>> level));
         if (stored == null) {
             throw new Missing();
+        } else if (stored.length != Hash.SIZE) {
+            throw ChainReader.corrupt("history of the blocks from " + from, null);
         }
         long complete = 1L << level;
         return size == complete ? Hash.of(stored) : MerkleTree.nodeHash(Hash.of(stored), root(from + complete, to));

@@ -191,7 +191,7 @@ public final class ProofGenerator {
                 List.of(
                         new Claim.Included(
                                 index,
-                                transactions.get().get(index).transaction(),
+                                place.get().in(transactions.get()).transaction(),
                                 MerkleProofs.inclusion(leaves, index)),
                         receiptClaim(receipts, index)));
     }

@@ -54,7 +54,11 @@ public record SnapshotStagingArea(LedgerStore store) {
     /** Returns the size in bytes of the chunk stored for a prefix, if it has the given hash. */
     public Optional<Integer> storedSize(TriePrefix prefix, Hash hash) {
         byte[] value = store.get(ColumnFamily.SNAPSHOT, key(prefix));
-        return value != null && Hash.of(value, 0).equals(hash) ? Optional.of(value.length) : Optional.empty();
+        return hasHash(value) && Hash.of(value, 0).equals(hash) ? Optional.of(value.length) : Optional.empty();
+    }
+
+    private static boolean hasHash(byte[] value) {
+        return value != null && value.length >= Hash.SIZE;
     }
 
     /** Returns the state that the chunks with these prefixes form. Each read decodes a whole chunk. */
@@ -79,7 +83,7 @@ public record SnapshotStagingArea(LedgerStore store) {
     StateChunk get(TriePrefix prefix) {
         byte[] value = store.get(ColumnFamily.SNAPSHOT, key(prefix));
         try {
-            if (value == null) {
+            if (!hasHash(value)) {
                 throw new MalformedException("a part that was fetched is missing");
             }
             return StateChunk.decode(prefix, Arrays.copyOfRange(value, Hash.SIZE, value.length));

@@ -81,8 +81,10 @@ public final class StoreVerifier {
             }
             if (full) {
                 checkChain(genesis, head);
+            }
+            if (full && last.isPresent()) { // otherwise the head's height, which bounds these checks, may be corrupt
                 oldState(store, head.height(), findings);
-                last.ifPresent(this::checkHistory);
+                checkHistory(last.get());
             }
         } catch (StorageException e) {
             findings.head(unreadable("the chain metadata", e));

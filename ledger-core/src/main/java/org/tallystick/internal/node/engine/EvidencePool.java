@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.SignatureVerifier;
@@ -115,7 +116,8 @@ public final class EvidencePool {
     private void load() {
         store.scan(ColumnFamily.EVIDENCE, new byte[0], null, (key, value) -> {
             try {
-                index(Hash.of(key), EvidenceCodec.decode(Bytes.wrap(value)));
+                Hash id = CanonicalReader.whole(Bytes.wrap(key), "key", in -> in.hash("id"));
+                index(id, EvidenceCodec.decode(Bytes.wrap(value)));
             } catch (MalformedException e) {
                 LOG.warn("skipping stored evidence that cannot be read: {}", e.getMessage());
             }

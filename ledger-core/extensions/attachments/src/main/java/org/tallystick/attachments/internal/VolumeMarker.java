@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.attachments.VolumeMarkerRecord;
 import org.tallystick.spi.storage.AttachmentStore;
@@ -36,7 +37,11 @@ final class VolumeMarker {
                     .array();
         }
 
-        static Watermark decode(byte[] bytes) {
+        static Watermark decode(byte[] bytes) throws IOException {
+            if (bytes.length != RECORD_BYTES) {
+                throw new IOException("the marker of the attachments in the ledger's store is corrupt: it has "
+                        + bytes.length + " bytes, not " + RECORD_BYTES);
+            }
             ByteBuffer numbers = ByteBuffer.wrap(bytes).position(Hash.SIZE);
             return new Watermark(Hash.of(bytes, 0), numbers.getLong(), numbers.getLong(), numbers.getLong());
         }
@@ -57,7 +62,8 @@ final class VolumeMarker {
         ByteBuffer counts = ByteBuffer.wrap(Arrays.copyOf(stored, COUNTER_BYTES));
         this.files = counts.getLong();
         this.held = counts.getLong();
-        this.watermark = markerRecord.read().map(Watermark::decode).orElse(Watermark.NOTHING);
+        Optional<byte[]> marker = markerRecord.read();
+        this.watermark = marker.isPresent() ? Watermark.decode(marker.get()) : Watermark.NOTHING;
     }
 
     private long readCounter() throws IOException {

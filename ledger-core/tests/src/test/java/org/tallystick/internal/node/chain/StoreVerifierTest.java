@@ -83,6 +83,21 @@ class StoreVerifierTest {
         }
     }
 
+    @Test
+    void aHeadWithACorruptHeightIsReportedWithoutVisitingEveryHeightBelowIt() throws Exception {
+        try (LedgerStore store = open(medium)) {
+            Columns.Head head = Columns.Head.decode(store.get(ColumnFamily.META, Columns.HEAD));
+            WriteBatch damage = new WriteBatch();
+            FinalChain.putHead(damage, 5_000, head.history());
+            store.commit(damage);
+
+            assertThat(StoreVerifier.full(store, GENESIS).findings())
+                    .containsExactly(
+                            new StoreReport.BadBlock(5_000, "the header is missing"),
+                            new StoreReport.BadBlock(head.height() + 1, "the header is missing"));
+        }
+    }
+
     /** Certificates have no redundancy here; evidence is not part of the chain. */
     @Test
     @LongRun
