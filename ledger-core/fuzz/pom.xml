@@ -12,7 +12,7 @@
 
   <artifactId>tallystick-fuzz</artifactId>
   <name>Tallystick: fuzz targets</name>
-  <description>Jazzer targets for the decoders of untrusted bytes. Never published.</description>
+  <description>Jazzer targets for the decoders of untrusted and stored bytes. Never published.</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
@@ -28,6 +28,11 @@
     <dependency>
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick-p2p</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-storage</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

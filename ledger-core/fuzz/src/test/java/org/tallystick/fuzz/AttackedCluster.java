@@ -40,6 +40,7 @@ import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimEngine;
 import org.tallystick.testkit.sim.SimNodes;
 import org.tallystick.testkit.sim.byzantine.KeyOnly;
+import org.tallystick.testkit.store.InMemoryStorage;
 
 /**
  * A simulated cluster whose first validator attacks the last one. The victim starts late, so that it fetches a block before
@@ -158,6 +159,11 @@ final class AttackedCluster {
     }
 
     /** What the simulator's checks have found, including exceptions in tasks. */
+    /** Returns a copy of the first validator's store. */
+    InMemoryStorage copyStore() {
+        return cluster.copyStore(0).content();
+    }
+
     List<String> violations() {
         return cluster.checks().violations();
     }

@@ -17,6 +17,7 @@ enum FuzzTarget {
     EXPORTS(ExportCases::all),
     SNAPSHOTS(SnapshotCases::all),
     BACKUPS(BackupCases::all),
+    STORE(StoreCases::all),
     PACKAGES(PackageCases::all),
     JSON(JsonCases::all),
     GATEWAY(GatewayCases::all),
