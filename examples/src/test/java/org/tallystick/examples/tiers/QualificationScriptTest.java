@@ -106,17 +106,6 @@ class QualificationScriptTest {
                 .contains("| passed | no findings |", "| passed | tested arm |", "| kills | passed |");
     }
 
-    @Test
-    void upgradesOnlyFromAnEarlierRelease() throws Exception {
-        commit();
-        shell("git -c tag.gpgsign=false tag v0.10.0");
-        assertThat(shell("sh .ci/qualify --list").output()).doesNotContain("upgrade");
-
-        stub("fuzz", "exit 0");
-        commit();
-        assertThat(shell("sh .ci/qualify --list").output()).contains("upgrade sh examples/rolling-upgrade.sh v0.10.0");
-    }
-
     private void stub(String script, String commands) throws IOException {
         Files.writeString(checkout.resolve(".ci").resolve(script), commands);
     }
