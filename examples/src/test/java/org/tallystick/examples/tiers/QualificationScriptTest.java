@@ -80,6 +80,12 @@ class QualificationScriptTest {
     }
 
     @Test
+    void theUpgradeIsAPartInARepositoryWithoutTags() throws Exception {
+        assertThat(shell("sh .ci/qualify --list").output())
+                .containsPattern("(?m)^upgrade sh examples/rolling-upgrade.sh [0-9a-f]{9}$");
+    }
+
+    @Test
     void resumesWithThePartsThatHaveNotPassed() throws Exception {
         stub("fuzz", "echo 'no findings'");
         stub("platforms", "echo \"tested $1\"");
@@ -98,17 +104,6 @@ class QualificationScriptTest {
         assertThat(resumed.code()).isZero();
         assertThat(resumed.output())
                 .contains("| passed | no findings |", "| passed | tested arm |", "| kills | passed |");
-    }
-
-    @Test
-    void upgradesOnlyFromAnEarlierRelease() throws Exception {
-        commit();
-        shell("git -c tag.gpgsign=false tag v0.10.0");
-        assertThat(shell("sh .ci/qualify --list").output()).doesNotContain("upgrade");
-
-        stub("fuzz", "exit 0");
-        commit();
-        assertThat(shell("sh .ci/qualify --list").output()).contains("upgrade sh examples/rolling-upgrade.sh v0.10.0");
     }
 
     private void stub(String script, String commands) throws IOException {
