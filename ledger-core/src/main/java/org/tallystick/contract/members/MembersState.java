@@ -123,6 +123,14 @@ public final class MembersState {
         return TABLES.accounts.get(state, account).flatMap(number -> TABLES.names.get(state, number));
     }
 
+    /** Returns the admission number of an account's organisation; empty if it has none, or the one with the empty name. */
+    public static Optional<Long> admissionOf(StateReader state, AccountId account) {
+        return TABLES.accounts
+                .get(state, account)
+                .filter(number -> number != NUMBER_OF_UNNAMED)
+                .filter(number -> TABLES.names.get(state, number).isPresent());
+    }
+
     /** Implements {@link StateReader#membership}. */
     public static Membership membership(StateReader state, AccountId account) {
         Optional<Long> number = TABLES.accounts.get(state, account);

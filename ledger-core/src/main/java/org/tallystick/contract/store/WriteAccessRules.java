@@ -107,6 +107,7 @@ final class WriteAccessRules {
             acceptances.get().accept(context, name, owner);
         }
         ActionTracker.replace(context, OWNER_CHANGE, Bytes.utf8(name));
+        acceptances.ifPresent(present -> present.onHandover(context, name, access.owner()));
         change(context, name, access, new WriteAccess(owner, access.open(), access.writers()));
     }
 

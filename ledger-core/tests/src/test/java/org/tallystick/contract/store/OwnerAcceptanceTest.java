@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.store.KeyValueContract.AcceptOwner;
 import org.tallystick.contract.store.KeyValueContract.Put;
 import org.tallystick.contract.store.KeyValueContract.SetOpen;
@@ -115,6 +116,41 @@ class OwnerAcceptanceTest {
 
         assertReverts(writer, PUT, new OwnerNotAccepted("prices", third, Optional.of("cuijk")));
         assertThat(harness.call(colleague, new Put("prices", "milk", "90"))).isEqualTo(2);
+    }
+
+    @Test
+    void anAcceptanceOutlastsTheRemovalOfTheFormerOwner() throws ContractRevert {
+        harness.call(writer, new AcceptOwner("prices", owner));
+        harness.call(owner, new SetOwner("prices", colleague));
+
+        harness.decide(new MembersContract.RemoveAccount("breda", owner));
+
+        assertThat(harness.call(writer, PUT)).isOne();
+    }
+
+    @Test
+    void anOrganisationGainsNoAcceptanceByAdmittingAFormerOwner() throws ContractRevert {
+        harness.call(writer, new AcceptOwner("prices", owner));
+        harness.call(third, new AcceptOwner("prices", owner));
+        harness.call(owner, new SetOwner("prices", third));
+        harness.decide(new MembersContract.RemoveAccount("breda", owner));
+
+        harness.grant(third, MembersContract.GATEKEEPER, "cuijk");
+        harness.call(third, new MembersContract.AdmitAccount("cuijk", owner));
+
+        assertReverts(writer, PUT, new OwnerNotAccepted("prices", third, Optional.of("cuijk")));
+    }
+
+    @Test
+    void aLaterOrganisationWithTheOwnersNameIsNotAccepted() throws ContractRevert {
+        harness.call(writer, new AcceptOwner("prices", owner));
+        harness.call(owner, new SetOwner("prices", colleague));
+        harness.decide(new MembersContract.RemoveOrganisation("breda"));
+
+        AccountId successor = harness.admit(harness.account("successor"), "breda");
+        harness.decide(new SetOwner("prices", successor));
+
+        assertReverts(writer, PUT, new OwnerNotAccepted("prices", successor, Optional.of("breda")));
     }
 
     @Test
