@@ -501,7 +501,8 @@ public final class AttachmentsContract extends RecordContract {
                 && terms.dataClass().name().equals(call.className());
         require(fitsTheCall, new WrongDeposit());
         if (entries().find(context, commitment).isPresent()) {
-            entries().live(context, commitment); // a later call may reference it again, unless it is erased
+            // A later call may reference it again, unless it is erased; for private data, by the sender's party.
+            entries(copiesOfSender(context)).live(context, commitment);
             return;
         }
         require(!now.isAfter(terms.validUntil()) && !withdrawn().contains(context, commitment), new WrongDeposit());

@@ -17,6 +17,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.Personal;
 import org.tallystick.contract.Reason;
+import org.tallystick.contract.approvals.ApprovalsContract.Office;
 import org.tallystick.contract.attachments.AttachmentRecords.AllowReading;
 import org.tallystick.contract.attachments.AttachmentRecords.AlreadyErased;
 import org.tallystick.contract.attachments.AttachmentRecords.CancelErasure;
@@ -300,5 +301,32 @@ class PrivateDataTest {
         activate("receiver");
 
         assertThat(harness.query(new EntryOf(kept)).orElseThrow().erasure()).isPresent();
+    }
+
+    @Test
+    void aSenderWhosePartyHasErasedItCannotNameItAgain() throws Exception {
+        Offers.Offer offer = new Offers.Offer(Attachment.of(PRICE).visibleTo("shipper", "receiver"), true);
+        Hash price = harness.call(shipper, offer);
+        harness.call(receiver, new Erase(List.of(price)));
+        activate("receiver");
+        assertThat(harness.call(shipper, offer)).isEqualTo(price);
+
+        long order = harness.call(shipper, new Erase(List.of(price)));
+        activate("shipper");
+
+        assertReverts(() -> harness.call(shipper, offer), new AlreadyErased(order));
+    }
+
+    @Test
+    void anOfficeErasesItsPartysCopyWithFourEyes() throws Exception {
+        Office office = new Office("officer", "receiver");
+        harness.grant(harness.admit(office.account(), "receiver"), AttachmentsContract.CONTROLLER, "receiver");
+        Hash price = offer("shipper", "receiver");
+
+        long order = harness.order(office, new Erase(List.of(price)));
+        activate("receiver");
+
+        assertReverts(() -> harness.read(receiver, price, Price.class), new AlreadyErased(order));
+        assertThat(harness.read(shipper, price, Price.class)).isEqualTo(PRICE);
     }
 }
