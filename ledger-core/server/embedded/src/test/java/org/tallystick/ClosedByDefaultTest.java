@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -314,5 +316,27 @@ class ClosedByDefaultTest {
         decide(new AccessContract.Grant(role, AccessContract.Terms.UNLIMITED));
         write(account).join();
         assertThat(ledger.submitForOutcome(signed).join()).isInstanceOf(SubmitResult.Final.class);
+    }
+
+    @Test
+    void accountsAreAdmittedWhileBatchesArePaused() {
+        open();
+        AccountClient foreign = admitBreda();
+        Instant tomorrow = ledger.now().truncatedTo(ChronoUnit.SECONDS).plus(1, ChronoUnit.DAYS);
+        decide(new AccessContract.Stop(
+                new AccessContract.Veto("batch", ""), new AccessContract.Halt("", "bug", tomorrow)));
+        AccountClient own = newAccount();
+        AccountClient remote = newAccount();
+
+        write(own).join();
+        ledger.admitWithReadAccess(remote.id()).join();
+
+        assertThat(List.of(own, remote)).allMatch(account -> organisationOf(account).equals(Optional.of("assen")));
+        ledger.query(new AccessContract.RequireRole(remote.id(), "local-reader", "assen", Amount.ZERO, ledger.now()))
+                .join();
+        ledger.account().call(new RemoveAccount("assen", own.id())).join();
+        assertThatThrownBy(foreign.call(new AdmitAccount("breda", own.id()))::join)
+                .as("the key's own choice was recorded too")
+                .hasMessageContaining("OtherOrganisation");
     }
 }

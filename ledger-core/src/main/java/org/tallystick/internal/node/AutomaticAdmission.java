@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
-import org.tallystick.api.CallBatch;
 import org.tallystick.api.Health;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.Rejection.Reason;
@@ -20,6 +19,7 @@ import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.client.AdmissionCalls;
 import org.tallystick.internal.client.CallDeadline;
 import org.tallystick.internal.client.SenderAdmission;
 import org.tallystick.internal.common.runtime.Completion;
@@ -233,10 +233,8 @@ final class AutomaticAdmission implements SenderAdmission {
         long remaining = batch.stream()
                 .mapToLong(request -> request.deadline.remainingMillis())
                 .reduce(1, Math::max);
-        return gatekeeper
-                .account()
-                .withValidity(Duration.ofMillis(Math.min(remaining, MAX_VALIDITY.toMillis())))
-                .call(new CallBatch(calls))
+        Duration validity = Duration.ofMillis(Math.min(remaining, MAX_VALIDITY.toMillis()));
+        return AdmissionCalls.send(gatekeeper.account().withValidity(validity), calls)
                 .handle((result, failure) -> {
                     for (AdmissionRequest request : batch) {
                         request.failedAttempts++; // counts only if the account is still not admitted

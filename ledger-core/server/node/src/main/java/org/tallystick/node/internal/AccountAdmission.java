@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.CallBatch;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.RevertedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.members.MembersContract;
+import org.tallystick.internal.client.AdmissionCalls;
 import org.tallystick.internal.common.contract.LocalReaderRole;
 import org.tallystick.internal.common.schema.ProtocolRule;
 import org.tallystick.model.AccountId;
@@ -118,10 +118,7 @@ public final class AccountAdmission {
     }
 
     private CompletableFuture<?> send(List<Call<?>> calls) {
-        if (calls.isEmpty()) {
-            return CompletableFuture.completedFuture(null);
-        }
-        return calls.size() == 1 ? gatekeeper.call(calls.get(0)) : gatekeeper.call(new CallBatch(calls));
+        return AdmissionCalls.send(gatekeeper, calls);
     }
 
     private String ownOrganisation() {
