@@ -5,8 +5,9 @@ import { withDeposits } from '#gateway/js/client/attachments.js';
 import { encode } from '#gateway/js/client/values.js';
 import { U32, join, sha256, sizedText, tag, uint, utf8 } from '#gateway/js/client/bytes.js';
 import { rootOf } from '#gateway/js/client/claims.js';
+import { LedgerError } from '#gateway/js/client/errors.js';
 import { snapshot } from '#gateway/js/client/objects.js';
-import { fieldEntry, readAttachment, requirePartyGateway } from '#gateway/js/client/private-data.js';
+import { currentMembers, fieldEntry, readAttachment, requirePartyGateway } from '#gateway/js/client/private-data.js';
 import { KEY_A, KEY_B, builtInSchema } from './vectors.mjs';
 
 const NODE_RANDOM = '07'.repeat(32);
@@ -165,6 +166,23 @@ test("a gateway counts as a party's only if such a node has signed its URL and t
   for (const lie of lies) {
     await assert.rejects(check(lie), { reason: 'NOT_A_HOLDER' });
   }
+});
+
+test('the genesis names the parties only while the client knows of no block', async () => {
+  const validators = [
+    { name: 'carrier', node: KEY_B.publicKey },
+    { name: 'shipper', node: KEY_A.publicKey },
+  ];
+  const genesis = /** @type {any} */ ({ config: { validators } });
+  const failing = (/** @type {string} */ reason) => () => Promise.reject(new LedgerError(reason, 'no proof'));
+
+  assert.deepEqual(await currentMembers(genesis, 0, failing('NOT_FINAL_YET')), [
+    { name: 'carrier', number: '1', nodes: [{ key: KEY_B.publicKey }] },
+    { name: 'shipper', number: '2', nodes: [{ key: KEY_A.publicKey }] },
+  ]);
+  assert.deepEqual(await currentMembers(genesis, 0, async () => []), []);
+  await assert.rejects(currentMembers(genesis, 1, failing('NOT_FINAL_YET')), { reason: 'NOT_FINAL_YET' });
+  await assert.rejects(currentMembers(genesis, 0, failing('BAD_PROOF')), { reason: 'BAD_PROOF' });
 });
 
 test('a gateway cannot change what is read', async () => {

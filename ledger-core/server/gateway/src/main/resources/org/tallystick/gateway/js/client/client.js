@@ -9,7 +9,7 @@ import { readCheckpoint, readGenesis, trustAnchor } from './genesis.js';
 import { requireCrypto } from './keys.js';
 import { bindMethods, copyOptions, deepFreeze, snapshot } from './objects.js';
 import { readSteps } from './orders.js';
-import { readAttachment, requirePartyGateway } from './private-data.js';
+import { currentMembers, readAttachment, requirePartyGateway } from './private-data.js';
 import { currentTrust, fetchProof, followBranch, verifiedHeight, verifySavedProof } from './proof-requests.js';
 import { basisOf, renewingTrust } from './proofs.js';
 import { BATCH, decodeParts, decodeRecord, provenSchema, revertMessage, rowKey, rowValue } from './records.js';
@@ -434,11 +434,21 @@ export class Client {
    */
   #deposit(schema, name, fields) {
     return withDeposits(this.#connection, schema, this.account, name, fields, async (parties) => {
-      const members = await this.schema('members');
-      const stored = provenValue(await this.#proveState('members'), 'members', rowKey(members, 'directory', undefined));
-      checkProven(stored, 'the ledger has no members');
-      return requirePartyGateway(this.#connection, this, rowValue(members, 'directory', stored).organisations, parties);
+      const members = await currentMembers(this.genesis, this.#minHeight(), () => this.#proveMembers());
+      return requirePartyGateway(this.#connection, this, members, parties);
     });
+  }
+
+  async #proveMembers() {
+    const schema = await this.schema('members');
+    const stored = provenValue(await this.#proveState('members'), 'members', rowKey(schema, 'directory', undefined));
+    checkProven(stored, 'the ledger has no members');
+    return rowValue(schema, 'directory', stored).organisations;
+  }
+
+  /** The highest block that this client has verified or written to. */
+  #minHeight() {
+    return Math.max(verifiedHeight(this), this.#connection.writtenHeight);
   }
 
   /**
@@ -590,7 +600,7 @@ export class Client {
    * @param {QueryParameters} [parameters]
    */
   async #proveState(path, parameters) {
-    const minHeight = Math.max(verifiedHeight(this), this.#connection.writtenHeight);
+    const minHeight = this.#minHeight();
     const proof = await this.#prove(path, parameters);
     const message = `the gateway proves the state of block ${proof.height}, but this client has seen block ${minHeight}`;
     check(Number(proof.height) >= minHeight, message, 'STALE_PROOF');

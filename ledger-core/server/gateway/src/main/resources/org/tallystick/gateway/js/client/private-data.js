@@ -1,11 +1,12 @@
 // Private data: checks a gateway before it receives any, and checks what it returns. See "Formats" in attachments.md.
 import { HASH_SIZE, U32, fromHex, join, sha256, sizedText, tag, toHex, uint, utf8 } from './bytes.js';
 import { isIncluded, rootOf } from './claims.js';
-import { check, checkProven } from './errors.js';
+import { LedgerError, check, checkProven } from './errors.js';
 import { isSignedBy } from './keys.js';
 import { encode } from './values.js';
 
 /** @import { Connection } from './connection.js' */
+/** @import { Genesis } from './genesis.js' */
 /** @import { Schema } from './values.js' */
 
 /** @typedef {{name: string, number: string, nodes: {key: string}[]}} Member */
@@ -48,6 +49,27 @@ function areHashes(values) {
  */
 export function fieldEntry({ salt, name, isBlob, size, content }) {
   return join(salt, sizedText(name), Number(isBlob), uint(U32, size), content);
+}
+
+/**
+ * Returns the organisations that can be parties. Before the first block there is no proof, but the chain id commits to
+ * the genesis, in which each validator forms one.
+ * @param {Genesis} genesis
+ * @param {number} minHeight the highest block that the client knows of
+ * @param {() => Promise<Member[]>} prove
+ * @returns {Promise<Member[]>}
+ */
+export async function currentMembers(genesis, minHeight, prove) {
+  try {
+    return await prove();
+  } catch (error) {
+    if (minHeight > 0 || !(error instanceof LedgerError) || error.reason !== 'NOT_FINAL_YET') {
+      throw error;
+    }
+    // Number 0 is the organisation without a name.
+    const { validators } = genesis.config;
+    return validators.map(({ name, node }, index) => ({ name, number: String(index + 1), nodes: [{ key: node }] }));
+  }
 }
 
 /**
