@@ -6,7 +6,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.Query;
 import org.tallystick.contract.store.Content;
 import org.tallystick.contract.store.KeyValue;
 import org.tallystick.contract.store.KeyValueContract;
@@ -18,7 +17,6 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 import org.tallystick.proof.KeyValueProof;
-import org.tallystick.schema.decoder.SchemaDecoder;
 import org.tallystick.support.internal.StoreListener;
 
 /**
@@ -175,7 +173,7 @@ public final class KeyValueStore {
      * @return fails with {@link LedgerException} if the range needs protocol 3, and the ledger has an earlier one
      */
     public CompletableFuture<KeyValueContract.Page> list(KeyRange range, int limit) {
-        return checked(page(range.query(name, Optional.empty(), limit)));
+        return checked(ledger.query(range.query(name, Optional.empty(), limit)));
     }
 
     /**
@@ -184,27 +182,7 @@ public final class KeyValueStore {
      * @param after the {@code next} of the previous page, whose key need not exist any more
      */
     public CompletableFuture<KeyValueContract.Page> list(KeyRange range, String after, int limit) {
-        return checked(page(range.query(name, Optional.of(after), limit)));
-    }
-
-    private CompletableFuture<KeyValueContract.Page> page(Query<KeyValueContract.Page> query) {
-        if (query instanceof KeyValueContract.ListKeys || !lacksRanges()) {
-            return ledger.query(query);
-        }
-        return access().thenCompose(
-                        ignored -> { // any read brings a remote client's schemas up to date
-                            if (lacksRanges()) {
-                                throw new LedgerException(
-                                        "a listing with bounds or in descending order needs protocol 3; list by"
-                                                + " prefix, or a governor can run: tallystick propose protocol 3");
-                            }
-                            return ledger.query(query);
-                        });
-    }
-
-    private boolean lacksRanges() {
-        SchemaDecoder active = ledger.codecs().schemas().get(KeyValueContract.ID.name());
-        return active != null && active.schema().version() == KeyValueContract.VERSION;
+        return checked(ledger.query(range.query(name, Optional.of(after), limit)));
     }
 
     /** Returns the newest changes of a key, including deletions; see {@link LedgerClient#history(HistoryQuery)}. */

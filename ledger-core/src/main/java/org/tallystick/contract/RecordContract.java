@@ -16,7 +16,6 @@ import org.tallystick.internal.common.text.RevertTracer;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
-import org.tallystick.model.Parameters;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.IndexedField;
@@ -289,22 +288,14 @@ public abstract class RecordContract implements Contract<Call<?>> {
         return codec().encodeResult(call, encodingReverts(() -> handler.apply(call, context)));
     }
 
-    private String describeUnread(MalformedException query) {
-        int latest = Parameters.MAX_PROTOCOL;
-        return version() < BuiltInVersions.versionIn(latest, id().name())
-                ? "this needs protocol " + latest
-                        + ", unless it is malformed; a governor can run: tallystick propose protocol " + latest
-                        + ". The " + query.getMessage()
-                : query.getMessage();
-    }
-
     @Override
     public final Bytes query(Bytes request, StateReader state) throws ContractRevert {
         Query<?> query;
         try {
             query = codec().query(request);
         } catch (MalformedException e) {
-            throw RevertTracer.replacing(e, ContractRevert.withLocalMessage("malformed-query", describeUnread(e)));
+            String message = BuiltInVersions.describeUnreadQuery(id().name(), version(), e.getMessage());
+            throw RevertTracer.replacing(e, ContractRevert.withLocalMessage("malformed-query", message));
         }
         try {
             return codec().encodeResult(query, answer(query, state));

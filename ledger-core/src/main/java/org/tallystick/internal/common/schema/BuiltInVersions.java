@@ -1,6 +1,7 @@
 package org.tallystick.internal.common.schema;
 
 import java.util.List;
+import org.tallystick.model.Parameters;
 
 /** The versions of the built-in contracts, which follow the protocol. A genesis or release always names version 1. */
 public final class BuiltInVersions {
@@ -17,5 +18,15 @@ public final class BuiltInVersions {
     public static boolean hasRecord(String name, int version, Class<?> type) {
         SinceProtocol since = type.getDeclaredAnnotation(SinceProtocol.class);
         return since == null || version >= versionIn(since.value(), name);
+    }
+
+    /** Describes a query that a version of a contract cannot decode, and names the upgrade if a later version may know it. */
+    public static String describeUnreadQuery(String name, int version, String problem) {
+        int latest = Parameters.MAX_PROTOCOL;
+        return version < versionIn(latest, name)
+                ? "this needs protocol " + latest
+                        + ", unless it is malformed; a governor can run: tallystick propose protocol " + latest
+                        + ". The " + problem
+                : problem;
     }
 }

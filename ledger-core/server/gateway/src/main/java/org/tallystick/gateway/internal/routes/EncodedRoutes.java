@@ -42,6 +42,7 @@ import org.tallystick.internal.client.remote.QueryBatchCodec;
 import org.tallystick.internal.client.remote.WireCodec;
 import org.tallystick.internal.common.codec.EncodedTransaction;
 import org.tallystick.internal.common.contract.ReleaseRules;
+import org.tallystick.internal.common.schema.BuiltInVersions;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -227,7 +228,9 @@ public final class EncodedRoutes {
         try {
             requireNamedQuery(request, decoder, query);
         } catch (MalformedException e) {
-            return new QueryResult.Reverted("malformed-query", e.getMessage());
+            int version = decoder.schema().version();
+            return new QueryResult.Reverted(
+                    "malformed-query", BuiltInVersions.describeUnreadQuery(contract.name(), version, e.getMessage()));
         }
         try {
             return deadline.await(
