@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
+import org.tallystick.contract.attachments.Parties;
 import org.tallystick.model.SafeText;
 
 /** The retention classes whose stored attachments have only this node's copy, because it has no mirror. Thread-safe. */
@@ -43,7 +44,8 @@ final class SoleCopies {
 
     List<String> warnings() {
         List<String> names = classes.stream()
-                .map(dataClass -> SafeText.quote(dataClass.name()))
+                .map(dataClass -> Parties.of(dataClass).isPresent() ? "private data" : SafeText.quote(dataClass.name()))
+                .distinct()
                 .sorted()
                 .toList();
         return names.isEmpty()
