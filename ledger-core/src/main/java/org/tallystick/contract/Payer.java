@@ -26,7 +26,7 @@ public record Payer(Purpose purpose, @MaxBytes(64) String organisation, Optional
         STOP,
         /** Calls to {@code attachments} from an organisation's controllers, or its accounts with the legal hold role. */
         ERASURE,
-        /** Account removals and quota changes, sent by an organisation's gatekeepers. */
+        /** Account removals, quota changes and erasures of private data, sent by an organisation's gatekeepers. */
         GATEKEEPING,
         /** Automatic node transactions: erasure confirmations and version announcements. */
         NODES,

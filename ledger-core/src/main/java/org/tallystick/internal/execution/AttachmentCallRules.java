@@ -6,7 +6,9 @@ import org.tallystick.contract.Payer.Purpose;
 import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.attachments.PartyRecords;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.common.schema.ProtocolRule;
 import org.tallystick.internal.execution.state.StateReads;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -22,6 +24,10 @@ final class AttachmentCallRules implements SystemCallRules {
             AttachmentRecords.Expire.class,
             PartyRecords.InviteParties.class);
 
+    /** Calls that a gatekeeper may send for its party's private data. */
+    private static final CallNames ERASURE_CALLS =
+            CallNames.of(AttachmentRecords.Erase.class, AttachmentRecords.CancelErasure.class);
+
     /**
      * A keyless account that gives legal holds separate capacity. Otherwise a controller could exhaust it to force its erasure
      * order through.
@@ -35,7 +41,10 @@ final class AttachmentCallRules implements SystemCallRules {
                 .map(name -> new Payer(Purpose.NODES, name, Optional.empty()))
                 .or(() -> payers.byRole(Purpose.ERASURE, AttachmentsContract.CONTROLLER, body, state, time))
                 .or(() -> payers.byRole(Purpose.ERASURE, AttachmentsContract.LEGAL_HOLD, body, state, time)
-                        .map(keeper -> new Payer(Purpose.ERASURE, keeper.organisation(), LEGAL_HOLDS)));
+                        .map(keeper -> new Payer(Purpose.ERASURE, keeper.organisation(), LEGAL_HOLDS)))
+                .or(() -> ERASURE_CALLS.contains(body) && payers.applies(ProtocolRule.GATEKEEPERS_ERASE)
+                        ? payers.byRole(Purpose.GATEKEEPING, MembersContract.GATEKEEPER, body, state, time)
+                        : Optional.empty());
     }
 
     /**

@@ -144,6 +144,10 @@ public final class PayerResolver {
 
     // For the call rules.
 
+    boolean applies(ProtocolRule rule) {
+        return rule.appliesTo(parameters.get());
+    }
+
     static Optional<Payer> perAccount(Purpose purpose, Transaction body) {
         return Optional.of(new Payer(purpose, "", Optional.of(body.sender())));
     }

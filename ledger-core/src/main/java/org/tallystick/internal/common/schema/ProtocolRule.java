@@ -20,6 +20,9 @@ public enum ProtocolRule {
     /** Each organisation starts with a gatekeeper, with which its node admits the keys of its application. */
     OWN_GATEKEEPERS(3),
 
+    /** A gatekeeper's erasure orders and cancellations use its reserved capacity, since it erases private data. */
+    GATEKEEPERS_ERASE(3),
+
     /** A device's signature of an order counts only while the device has the role with which it signed. */
     SIGNERS_KEEP_ROLES(3),
 
