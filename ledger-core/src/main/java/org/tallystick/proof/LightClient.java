@@ -335,9 +335,9 @@ public final class LightClient {
                     "the proof rests on " + validators.get(0).name() + " alone, the only validator of the genesis, "
                             + (start.equals(trusted)
                                     ? "which does not show whether the ledger has gained others; verify it with a"
-                                            + " member's current trust file"
+                                            + " member's current trust file, trust.json (TrustFile.lightClient)"
                                     : "and the ledger has other validators now; request a new proof")
-                            + ", or accept one signer explicitly");
+                            + ", or rely on that one key with LightClient.acceptingOneSigner()");
         }
     }
 

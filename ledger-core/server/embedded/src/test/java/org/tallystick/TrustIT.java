@@ -125,7 +125,8 @@ class TrustIT {
 
         for (LightClient client : new LightClient[] {ofGenesis, trusting(TrustFile.load(file))}) {
             assertRejected(client.verify(forged), Reason.ONE_SIGNER, "trust file");
-            assertRejected(client.verify(fresh), Reason.ONE_SIGNER, "trust file");
+            assertRejected(client.verify(fresh), Reason.ONE_SIGNER, "TrustFile.lightClient");
+            assertRejected(client.verify(fresh), Reason.ONE_SIGNER, "LightClient.acceptingOneSigner()");
             assertThat(client.acceptingOneSigner().verify(fresh)).isInstanceOf(Verified.class);
         }
     }
