@@ -3,6 +3,7 @@ package org.tallystick.benchmarks.cli;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.ServiceLoader;
 import org.tallystick.benchmarks.BenchCommandProvider;
 import org.tallystick.benchmarks.CommandRunner;
@@ -58,6 +59,17 @@ import picocli.CommandLine.ScopeType;
             "Results are in ledger-core/docs/reference/performance.md."
         })
 public final class Bench {
+    /** What to run instead of a command of an earlier release. */
+    private static final Map<String, String> REPLACEMENTS = Map.of(
+            "compare", "bench.sh jmh --against COMMIT",
+            "curve", "bench.sh lab cluster --report",
+            "growth", "bench.sh jmh StateCommitBenchmark -p keys=N",
+            "flood", "bench.sh soak hostile --unfunded",
+            "gateway", "bench.sh cluster --standalone, or bench.sh soak hostile",
+            "poll", "tallystick poll verify, and time it",
+            "soak flips", ".ci/acceptance",
+            "soak join", ".ci/acceptance");
+
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
@@ -75,6 +87,13 @@ public final class Bench {
 
     /** Runs a command and returns its {@link ExitStatus}. Help goes to {@code out}, errors go to {@code err}. */
     public static int execute(PrintWriter out, PrintWriter err, String... arguments) {
+        String typed = String.join(" ", arguments) + " ";
+        for (Map.Entry<String, String> removed : REPLACEMENTS.entrySet()) {
+            if (typed.startsWith(removed.getKey() + " ")) {
+                err.println("The command " + removed.getKey() + " has been removed. Run " + removed.getValue() + ".");
+                return ExitStatus.USAGE;
+            }
+        }
         return CommandRunner.execute(commandLine(), out, err, arguments);
     }
 

@@ -14,6 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.benchmarks.Checkout;
 import org.tallystick.benchmarks.ExitStatus;
 import picocli.CommandLine;
@@ -75,6 +77,22 @@ class BenchTest {
         assertThat(bench("lab", "simulate", "--engine", "none")).isEqualTo(ExitStatus.USAGE);
         assertThat(err.toString())
                 .contains("ftp", "No bug matches", "no engine \"none\"", "bench.sh lab simulate --help");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "compare HEAD~1 HEAD hot-path, jmh --against",
+        "curve --out curve, lab cluster --report",
+        "growth --out growth, jmh StateCommitBenchmark",
+        "flood, soak hostile --unfunded",
+        "gateway kills, cluster --standalone",
+        "poll poll.json.bel, tallystick poll verify",
+        "soak flips --dir x, .ci/acceptance",
+        "soak join --dir x, .ci/acceptance"
+    })
+    void aRemovedCommandNamesItsReplacement(String command, String replacement) {
+        assertThat(bench(command.split(" "))).isEqualTo(ExitStatus.USAGE);
+        assertThat(err.toString()).contains("has been removed", replacement);
     }
 
     @Test
