@@ -69,7 +69,7 @@ class RollingUpgradeIT {
     }
 
     @ParameterizedTest(name = "with members: {0}")
-    @ValueSource(booleans = {true})
+    @ValueSource(booleans = {false, true})
     void nothingIsLostOrDoubledAndOldFilesVerify(boolean hasMembers) throws Exception {
         network = new MixedNetwork(directory);
         String readers = OFFICES.stream().map(office -> idOf(office).toString()).collect(Collectors.joining(","));
