@@ -151,6 +151,11 @@
       <artifactId>tallystick-fixtures</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-cli</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

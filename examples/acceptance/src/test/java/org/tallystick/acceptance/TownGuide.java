@@ -19,9 +19,9 @@ final class TownGuide {
 
     private TownGuide() {}
 
-    /** The blocks that create the town, followed by those of the takeover. */
+    /** The blocks that create the town, followed by those of the takeover. The upgrade has a test of its own. */
     static List<List<GuideBlock>> parts() throws IOException {
-        String guide = Files.readString(GUIDE);
+        String guide = Files.readString(GUIDE).replaceFirst("(?s)\n## Upgrade\n.*?(?=\n## )", "");
         return Stream.of(guide.split("## Take over", 2))
                 .map(part -> BLOCK.matcher(part)
                         .results()

@@ -101,6 +101,7 @@ public final class DemoTown implements AutoCloseable {
     private final Map<String, URI> gateways = new ConcurrentHashMap<>();
     private final Map<String, DemoOrganisation> organisations = new ConcurrentHashMap<>();
     private final Map<String, ApplicationClient> visitors = new ConcurrentHashMap<>();
+    private final Map<String, Runnable> launchers = new ConcurrentHashMap<>();
     private volatile Optional<DemoAnchoring> anchoring = Optional.empty();
 
     /**
@@ -346,7 +347,9 @@ public final class DemoTown implements AutoCloseable {
             boolean needsTypedClients =
                     organisation.equals(FOUNDATION) && node.application().isEmpty();
             generateMissingKeys(node, organisation);
-            if (inProcesses.contains(organisation)) {
+            if (launchers.containsKey(organisation)) {
+                launchers.remove(organisation).run();
+            } else if (inProcesses.contains(organisation)) {
                 cluster.spawn(index, DemoTownNode.command(home(organisation)));
             } else {
                 List<Contract<?>> typed = needsTypedClients ? new TownApplication().contracts() : List.of();
@@ -357,6 +360,11 @@ public final class DemoTown implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start the node of " + organisation, e);
         }
+    }
+
+    /** Leaves the next start of a node to the caller, for example with other jars. The caller must also stop it. */
+    void startNextWith(String organisation, Runnable launcher) {
+        launchers.put(organisation, launcher);
     }
 
     /** A node generates keys only before its first start, and must not race with this JVM, which also needs them. */
