@@ -11,6 +11,12 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.tallystick.anchor.notary.NotarizedFile;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.SecretAccess;
+import org.tallystick.examples.municipality.Offer.Form;
+import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.demo.PollDesk.OpenPoll;
 import org.tallystick.examples.municipality.demo.PollDesk.QuestionSpec;
 import org.tallystick.model.Bytes;
@@ -18,6 +24,7 @@ import org.tallystick.model.Bytes;
 /** Fills a town for {@link TownUpgradeIT}. Runs on the jars of an earlier release, so it uses only what both versions have. */
 final class EarlierTown {
     static final int VOTERS = 4;
+    static final String SCHEME = "Upgrade";
 
     private EarlierTown() {}
 
@@ -39,6 +46,7 @@ final class EarlierTown {
             StringWriter text = new StringWriter();
             survey.store(text, null);
             Files.writeString(kept.resolve("survey"), text.toString());
+            enrolCustomer(town, kept);
         }
         System.exit(0);
     }
@@ -54,6 +62,17 @@ final class EarlierTown {
     /** The versions report their progress with different types. */
     private static <T> Consumer<T> ignoring() {
         return step -> {};
+    }
+
+    /** Comes after the survey, which must not see a scheme that is in use during the upgrade. */
+    private static void enrolCustomer(DemoTown town, Path kept) throws IOException {
+        Scheme scheme = SchemeDesk.create(town, SchemeDesk.offer(SCHEME, Form.BUDGET, Quantity.cents(1_000_000)));
+        PrivateKey phone = Residents.activate(town, Residents.household(town, scheme), scheme);
+        Files.write(kept.resolve("phone"), phone.seed(SecretAccess.granted()));
+        Shopkeepers.admit(
+                town,
+                Shopkeepers.register(town, town.key("till"), Shopkeepers.details("De Tol", Trade.TOYS)),
+                scheme);
     }
 
     /** The first voter votes for the first option. */

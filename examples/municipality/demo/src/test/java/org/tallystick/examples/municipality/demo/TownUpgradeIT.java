@@ -45,7 +45,7 @@ import org.tallystick.cli.TallystickCli;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.Offer.Form;
+import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.ListAgreements;
 import org.tallystick.examples.municipality.app.TownApplication;
@@ -53,9 +53,9 @@ import org.tallystick.examples.municipality.audit.AuditOperations.ShowBooks;
 import org.tallystick.examples.municipality.care.CareOperations.ListCareCases;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.FindCertificates;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.ShowCertificate;
-import org.tallystick.examples.municipality.demo.Residents.Resident;
 import org.tallystick.examples.municipality.demo.WorkDesk.DeskStatement;
 import org.tallystick.examples.municipality.requests.RequestOperations.MyRequests;
+import org.tallystick.examples.municipality.schemes.SchemesPart.ListSchemes;
 import org.tallystick.examples.municipality.till.SalesOperations.ListSales;
 import org.tallystick.examples.municipality.till.SalesOperations.SalesPage;
 import org.tallystick.model.Bytes;
@@ -233,17 +233,21 @@ class TownUpgradeIT {
         return output.toString();
     }
 
-    /** Enrolled at the earlier nodes. Each payment has another amount, which identifies it in the shop's sales. */
+    /** Enrolled by the earlier release. Each payment has another amount, which identifies it in the shop's sales. */
     private final class Customer {
-        private static final long GRANT = 1_000_000;
-
-        private final Scheme scheme =
-                SchemeDesk.create(town, SchemeDesk.offer("Upgrade", Form.BUDGET, Quantity.cents(GRANT)));
-        private final Resident resident = Residents.household(town, scheme);
-        private final PayingPhone phone = new PayingPhone(town, Residents.activate(town, resident, scheme));
-        private final Till till = new Till(town, Shopkeepers.admitted(town, Trade.TOYS, scheme), Trade.TOYS);
+        private final Scheme scheme = town.officer(0).call(new ListSchemes()).stream()
+                .filter(listed -> listed.offer().title().equals(EarlierTown.SCHEME))
+                .findFirst()
+                .orElseThrow()
+                .scheme();
+        private final Till till = new Till(town, town.key("till"), Trade.TOYS);
+        private final PayingPhone phone;
         private final List<Long> confirmed = new ArrayList<>();
         private long attempts;
+
+        Customer() throws IOException {
+            phone = new PayingPhone(town, PrivateKey.fromSeed(Files.readAllBytes(kept("phone"))));
+        }
 
         void pay() {
             till.pay(phone, scheme, Quantity.cents(++attempts));
