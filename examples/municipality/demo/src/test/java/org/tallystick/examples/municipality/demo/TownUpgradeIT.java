@@ -276,10 +276,11 @@ class TownUpgradeIT {
             Optional<Long> next = Optional.empty();
             do {
                 SalesPage page = till.client().call(new ListSales(Optional.empty(), next));
-                page.sales().forEach(sale -> booked.add(sale.price()));
+                page.sales().forEach(sale -> booked.add(sale.amount().units().units()));
                 next = page.next();
             } while (next.isPresent());
             assertThat(booked).containsAll(confirmed).doesNotHaveDuplicates();
+            town.catchUp();
             long spent = booked.stream().mapToLong(Long::longValue).sum();
             assertThat(town.auditor().call(new ShowBooks(scheme)).owed()).isEqualTo(spent);
         }
@@ -295,9 +296,9 @@ class TownUpgradeIT {
                 softly.assertThat(after.get(question)).as("%s", question).isEqualTo(answer)));
     }
 
-    private void assertKeptFilesVerify() {
+    private void assertKeptFilesVerify() throws IOException {
         assertProofVerifies(kept("invoice.proof"));
-        assertProofVerifies(kept("notary.proof"));
+        assertNotarized("before", kept("notary.proof"));
         Genesis genesis = town.ledger().genesis();
         RocksDbStorage store = RocksDbStorage.at(directory.resolve("restored"));
         assertThat(LedgerStores.restore(kept("ledger.backup"), store, genesis, new BftEngine()))
@@ -306,9 +307,14 @@ class TownUpgradeIT {
                 .isTrue();
     }
 
-    private void assertProofVerifies(Path proof) {
+    private void assertNotarized(String text, Path proof) throws IOException {
+        Path file = Files.writeString(kept("minutes.txt"), text);
+        assertProofVerifies(proof, "--files", file.toString());
+    }
+
+    private void assertProofVerifies(Path proof, String... options) {
         Path trust = town.home(DemoTown.AUDITOR).resolve("trust.json");
-        cli(DemoTown.AUDITOR, new String[] {"check-proof", proof.toString(), "--trust", trust.toString()});
+        cli(DemoTown.AUDITOR, new String[] {"check-proof", proof.toString(), "--trust", trust.toString()}, options);
     }
 
     /** The earlier release has left an order that admits a shop, a claim, and a phone. */
@@ -344,7 +350,7 @@ class TownUpgradeIT {
         assertThat(papers)
                 .extracting(paper -> updated.check(paper, town.now()).status())
                 .containsExactlyInAnyOrder(Status.VALID, Status.VALID, Status.REVOKED, Status.VALID);
-        assertProofVerifies(Files.write(kept("later.proof"), EarlierTown.notarize(town, "after")));
+        assertNotarized("after", Files.write(kept("later.proof"), EarlierTown.notarize(town, "after")));
     }
 
     /** The town works for its neighbour under an earlier agreement, and the foundation cares for a client of the insurer. */
