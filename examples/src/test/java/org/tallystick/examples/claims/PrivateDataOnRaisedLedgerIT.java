@@ -83,7 +83,8 @@ class PrivateDataOnRaisedLedgerIT {
         Hash erased = send("Daan");
         long order = node.erase(erased);
         prune();
-        assertThat(node.ledger.chain().block(oldTrust.checkpoint().height()).join()).isEmpty();
+        assertThat(node.ledger.chain().block(oldTrust.checkpoint().height()).join())
+                .isEmpty();
 
         try (RemoteLedger remote = RemoteLedger.builder(oldTrust)
                 .gateways(node.ledger.gatewayUri().orElseThrow().toString())

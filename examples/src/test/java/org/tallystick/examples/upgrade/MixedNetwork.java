@@ -99,8 +99,9 @@ final class MixedNetwork implements AutoCloseable {
 
     /** Repeats a command until it succeeds and prints a text. */
     void awaitOutput(String node, String command, String text) {
-        await().atMost(PATIENCE).pollInSameThread().untilAsserted(() -> assertThat(run(node, command))
-                .contains(text));
+        await().atMost(PATIENCE)
+                .pollInSameThread()
+                .untilAsserted(() -> assertThat(run(node, command)).contains(text));
     }
 
     private ProcessBuilder cli(String node, String command) {

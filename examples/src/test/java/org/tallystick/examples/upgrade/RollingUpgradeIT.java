@@ -175,15 +175,20 @@ class RollingUpgradeIT {
     }
 
     private void keepResultsAndProofs() throws Exception {
-        for (String read :
-                List.of("kv get rounds fixed", "history kv entries store=rounds key=fixed", "log get north 3", "show block 4")) {
+        for (String read : List.of(
+                "kv get rounds fixed",
+                "history kv entries store=rounds key=fixed",
+                "log get north 3",
+                "show block 4")) {
             oldResults.put(read, network.json("assen", read));
         }
         network.run("assen", "checkpoint old.checkpoint");
         network.run("assen", "log prove north 3 log.proof");
         network.run("assen", "kv prove rounds fixed key.proof");
-        network.run("assen", "prove allowance.proof token AllowanceOf asset=%s owner=%s spender=%s"
-                .formatted(asset, owner, idOf("north")));
+        network.run(
+                "assen",
+                "prove allowance.proof token AllowanceOf asset=%s owner=%s spender=%s"
+                        .formatted(asset, owner, idOf("north")));
         network.run("assen", "prove call.proof " + network.field("transaction", "assen", "log get north 3"));
     }
 
@@ -255,12 +260,17 @@ class RollingUpgradeIT {
                         .join()
                         .map(TokenContract.Allowance::amount))
                 .contains(Amount.of(ALLOWANCE - count));
-        assertThat(ledger.log(office).prove(1).join().verify(ledger.lightClient()).text())
+        assertThat(ledger.log(office)
+                        .prove(1)
+                        .join()
+                        .verify(ledger.lightClient())
+                        .text())
                 .isEqualTo("1");
         AccountClient subject = ledger.account(Office.keyOf(office));
         assertThat(network.printed(office, "debtor ")).hasSizeGreaterThan(4).allSatisfy(line -> {
             String[] words = line.split(" ");
-            assertThat(subject.read(Hash.fromHex(words[2]), Invoices.Debtor.class).join())
+            assertThat(subject.read(Hash.fromHex(words[2]), Invoices.Debtor.class)
+                            .join())
                     .isEqualTo(new Invoices.Debtor(words[1]));
         });
     }

@@ -111,7 +111,8 @@ public final class StoreCases {
     private static FuzzCase trustFile(Path directory, SampleLedger sample) {
         Path file = directory.resolve(TrustFile.NAME);
         Genesis genesis = sample.genesis();
-        Checkpoint checkpoint = new Checkpoint(GenesisCodec.chainId(genesis), 1, sample.block(1).hash(), genesis.config());
+        Checkpoint checkpoint =
+                new Checkpoint(GenesisCodec.chainId(genesis), 1, sample.block(1).hash(), genesis.config());
         Bytes seed = Bytes.utf8(new TrustFile(genesis, checkpoint).toJson());
         return FuzzCase.of("trust file", List.of(seed), input -> {
             Files.write(file, input.toArray());

@@ -331,7 +331,8 @@ class ClosedByDefaultTest {
         write(own).join();
         ledger.admitWithReadAccess(remote.id()).join();
 
-        assertThat(List.of(own, remote)).allMatch(account -> organisationOf(account).equals(Optional.of("assen")));
+        assertThat(List.of(own, remote))
+                .allMatch(account -> organisationOf(account).equals(Optional.of("assen")));
         ledger.query(new AccessContract.RequireRole(remote.id(), "local-reader", "assen", Amount.ZERO, ledger.now()))
                 .join();
         ledger.account().call(new RemoveAccount("assen", own.id())).join();

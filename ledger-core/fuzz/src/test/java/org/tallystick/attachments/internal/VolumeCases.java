@@ -102,7 +102,8 @@ public final class VolumeCases {
                     .toList();
             log.root(DAY);
             MirrorRecord mirror = new MirrorRecord(volume, files);
-            new VolumeMarker(volume, files, mirror).missesFiles(mirror.mirrorId().orElse(Hash.ZERO));
+            new VolumeMarker(volume, files, mirror)
+                    .missesFiles(mirror.mirrorId().orElse(Hash.ZERO));
             new DerivedDataLocations(volume, files, Set.of()).requireAllIn(Set.of("projection"));
             FuzzCase.rejectUnless(new SealedFiles(volume, volume, files).verify(commitment), SealedFiles.CORRUPT);
             FuzzCase.rejectUnless(log.isIntact() && readings.size() == 1, readings);

@@ -115,7 +115,10 @@ public final class StorageFileCases {
         return FuzzCase.of("durability mark", List.of(StoreCases.contentOf(file)), input -> {
             Files.write(file, StoreCases.withCrc(input));
             FuzzCase.rejectUnless(
-                    DurabilityMark.read(directory).map(mark -> mark.logEnd(SALT)).isPresent(), "invalid");
+                    DurabilityMark.read(directory)
+                            .map(mark -> mark.logEnd(SALT))
+                            .isPresent(),
+                    "invalid");
         });
     }
 

@@ -73,7 +73,10 @@ public final class RecordCases {
         DivergenceEvidence.Summary summary = new DivergenceEvidence.Summary(header.height(), "state root", "token");
         new DivergenceStore(store).record(new DivergenceEvidence(summary, header, Optional.empty(), last.receipts()));
         WriteBatch batch = new WriteBatch()
-                .put(ColumnFamily.META, Columns.RETAINED, Columns.Retained.read(store).encode())
+                .put(
+                        ColumnFamily.META,
+                        Columns.RETAINED,
+                        Columns.Retained.read(store).encode())
                 .put(
                         ColumnFamily.META,
                         Columns.UNEXECUTED,

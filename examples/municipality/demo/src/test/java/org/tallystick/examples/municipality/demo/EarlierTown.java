@@ -70,9 +70,7 @@ final class EarlierTown {
         PrivateKey phone = Residents.activate(town, Residents.household(town, scheme), scheme);
         Files.write(kept.resolve("phone"), phone.seed(SecretAccess.granted()));
         Shopkeepers.admit(
-                town,
-                Shopkeepers.register(town, town.key("till"), Shopkeepers.details("De Tol", Trade.TOYS)),
-                scheme);
+                town, Shopkeepers.register(town, town.key("till"), Shopkeepers.details("De Tol", Trade.TOYS)), scheme);
     }
 
     /** The first voter votes for the first option. */

@@ -80,8 +80,8 @@ class TownUpgradeIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     /** The demo keeps the foundation's node in this JVM, so it is the first to be upgraded. */
-    private static final List<String> EVERYBODY = List.of(
-            DemoTown.FOUNDATION, DemoTown.NEIGHBOUR, DemoTown.TOWN, DemoTown.AUDITOR, DemoTopology.INSURER);
+    private static final List<String> EVERYBODY =
+            List.of(DemoTown.FOUNDATION, DemoTown.NEIGHBOUR, DemoTown.TOWN, DemoTown.AUDITOR, DemoTopology.INSURER);
 
     @TempDir
     private Path directory;
@@ -326,7 +326,9 @@ class TownUpgradeIT {
                 .id();
         Phone phone = Phone.activate(town, Residents.resident(town, family).letter());
         Caseworker.approve(
-                town, "In order", phone.client().call(new MyRequests()).claims().get(0).id());
+                town,
+                "In order",
+                phone.client().call(new MyRequests()).claims().get(0).id());
         Treasury treasury = new Treasury(town);
         long period = treasury.payOut(new FakeBank(DemoTown.IBAN, FakeBank.OPENING_CENTS));
         assertThat(treasury.period(period).row().payouts()).isPositive();
