@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongConsumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.tallystick.projection.SqlPosition.Mark;
 
@@ -40,8 +39,10 @@ final class DerivedRows {
     private final ErasureGuard guard;
     private final LongConsumer pauseMillis;
     private final Set<String> awaitedWriters = new HashSet<>();
+    private final Set<Long> erasingParties = new TreeSet<>(); // those that have erased a copy
     private long awaitedFor = NO_HEIGHT; // height of the guard's latest erasure when those writers were found
     private Mark done = Mark.NONE; // erasures up to this mark have been applied
+    private String doneFor = ""; // the query that selected those erasures
     private Set<String> locations = Set.of();
     private int runsUntilSweep;
 
@@ -100,9 +101,9 @@ final class DerivedRows {
      *
      * @param mark a block that the database has committed
      * @param rejected the number of rejected rows by table
-     * @param party the admission number of this node's organisation; asked only once a party has erased a copy
+     * @param parties asked only once a party has erased a copy
      */
-    void eraseUpTo(Mark mark, Map<String, SqlTable> tables, Map<String, Long> rejected, Supplier<Optional<Long>> party)
+    void eraseUpTo(Mark mark, Map<String, SqlTable> tables, Map<String, Long> rejected, NodeParties parties)
             throws SQLException {
         Optional<SqlTable> registry = decoded(tables, ATTACHMENTS);
         if (references.isEmpty() || registry.isEmpty()) {
@@ -126,7 +127,12 @@ final class DerivedRows {
             return;
         }
         sql.beginBrief();
-        String entries = erasedIn(registry.get(), "key") + (copies.isEmpty() ? "" : ownErased(copies.get(), party));
+        String entries = erasedIn(registry.get(), "key")
+                + (copies.isEmpty() ? "" : ownErased(registry.get(), copies.get(), parties));
+        if (!entries.equals(doneFor)) { // the node may have moved, so that earlier erasures concern it now
+            done = Mark.NONE;
+            sweep = true;
+        }
         long newest = heightOfLastErasure(entries, done.height());
         if (sweep || newest != NO_HEIGHT) {
             boolean repeatAll = sweep || !sql.exists(sql.prefixed(ErasureGuard.TABLE));
@@ -134,6 +140,7 @@ final class DerivedRows {
         }
         commit(newest);
         done = mark;
+        doneFor = entries;
         if (sweep) {
             runsUntilSweep = RUNS_BETWEEN_SWEEPS;
         }
@@ -250,14 +257,36 @@ final class DerivedRows {
                 + column(table, "value.erasure") + " is not null";
     }
 
-    /** Builds what adds this party's erased copies to {@link #erasedIn}. */
-    private String ownErased(SqlTable copies, Supplier<Optional<Long>> party) throws SQLException {
-        String ofAll = erasedIn(copies, "key.commitment");
-        return !sql.finds(ofAll + " limit 1")
-                ? ""
-                : party.get()
-                        .map(own -> " union all " + ofAll + " and " + column(copies, "key.party") + " = " + own)
-                        .orElse("");
+    /**
+     * Builds what adds this node's erased copies to {@link #erasedIn}. As for its files, these are the copies of its present party,
+     * and those of a former party unless the present one is a party to the attachment too.
+     */
+    private String ownErased(SqlTable registry, SqlTable copies, NodeParties parties) throws SQLException {
+        String party = column(copies, "key.party");
+        erasingParties.addAll(sql.query(
+                "select distinct " + party + " from " + copies.name() + " where " + column(copies, "value.erasure")
+                        + " is not null and block_height > " + done.height(),
+                row -> row.getLong(1)));
+        Optional<Long> present = erasingParties.isEmpty() ? Optional.empty() : parties.present();
+        String ofParty = " union all " + erasedIn(copies, "key.commitment") + " and " + party + " = ";
+        StringBuilder query = new StringBuilder();
+        for (long number : erasingParties) {
+            if (present.equals(Optional.of(number))) {
+                query.append(ofParty).append(number);
+            } else if (parties.hasServed(number)) {
+                query.append(ofParty).append(number);
+                present.ifPresent(own -> query.append(unlessSharedWith(own, registry, copies)));
+            }
+        }
+        return query.toString();
+    }
+
+    /** Builds a condition on a copy. The organisation of its class is an {@code @} and the parties, separated by commas. */
+    private static String unlessSharedWith(long party, SqlTable registry, SqlTable copies) {
+        return " and not exists (select 1 from " + registry.name() + " r where r." + column(registry, "key") + " = "
+                + copies.name() + "." + column(copies, "key.commitment") + " and replace(r."
+                + column(registry, "value.terms.dataClass.organisation") + ", '@', ',') || ',' like '%," + party
+                + ",%')";
     }
 
     /** Builds the FROM and WHERE clauses that select, as {@code e}, the rows of {@link #erasedIn} after a height. */

@@ -10,8 +10,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.tallystick.api.Ledger;
-import org.tallystick.contract.members.Directory;
-import org.tallystick.contract.members.MembersContract;
 import org.tallystick.internal.client.StoredHead;
 import org.tallystick.model.SafeText;
 import org.tallystick.projection.SqlPosition.Mark;
@@ -133,17 +131,10 @@ final class ProjectionTracker {
                 + "; if the ledger has lost blocks, the database is rebuilt with the next block");
     }
 
-    private Optional<Long> ownAdmission() {
-        return ledger.query(new MembersContract.AllMembers()).join().organisations().stream()
-                .filter(member -> member.nodes().contains(ledger.nodeId()))
-                .map(Directory.Organisation::number)
-                .findFirst();
-    }
-
     /** Records a mark as verified, unless the derived rows for its erasures cannot be deleted. */
     private void verify(Mark mark, SqlWriter.Step step) throws SQLException {
         try {
-            derived.eraseUpTo(mark, writer.tables(), step.rejected(), this::ownAdmission);
+            derived.eraseUpTo(mark, writer.tables(), step.rejected(), new NodeParties(ledger));
             verified = mark;
             erasureProblem = Optional.empty();
         } catch (SQLException e) {
