@@ -61,11 +61,12 @@ class MovedNodeIT {
                 Clock later = Clock.offset(Clock.systemUTC(), Duration.ofHours(73));
                 cluster.start(SHIPPER, node -> node.clock(later));
                 cluster.start(MOVED, node -> node.clock(later).service(projection));
-                await().atMost(Duration.ofMinutes(2)).until(() -> cluster.node(SHIPPER)
-                        .query(new ReceiptOf(order))
-                        .join()
-                        .orElseThrow()
-                        .isComplete());
+                await().atMost(Duration.ofMinutes(2))
+                        .until(() -> cluster.node(SHIPPER)
+                                .query(new ReceiptOf(order))
+                                .join()
+                                .orElseThrow()
+                                .isComplete());
 
                 assertThat(cluster.node(MOVED).attachments().usage().count()).isOne();
                 assertThat(prices(sql)).containsExactly(withCarrier.toString());

@@ -6,6 +6,9 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.registry.Release;
 import org.tallystick.examples.quickstart.Guestbook;
 import org.tallystick.model.Hash;
 
@@ -28,6 +31,11 @@ final class ReleaseSnippets {
         LedgerGovernance.OpenedRelease opened =
                 ledger.governance().release(governor, new Guestbook()).get();
         return opened.id();
+    }
+
+    static void raiseProtocol(Ledger ledger, AccountClient governor) {
+        Proposal raise = ledger.governance().proposal(Release.protocol(3, 0));
+        governor.call(new GovernanceContract.Propose(raise)).join();
     }
 
     static List<String> compare(Ledger ledger, Hash code) throws Exception {

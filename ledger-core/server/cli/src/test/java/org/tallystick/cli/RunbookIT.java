@@ -215,7 +215,7 @@ class RunbookIT extends Terminal {
         Printed printed = awaitCause("a", Cause.OTHER_VERSION, "d");
         assertThat(awaitCause("d", Cause.OTHER_VERSION, "a").text()).contains("protocol mismatch");
 
-        assertThat(printed.remedy()).contains("installs theirs, and restarts the node");
+        assertThat(printed.remedy()).contains("older version upgrades, and restarts the node");
         stop("d");
         startMisconfigured(0); // the next case sets its clock
     }

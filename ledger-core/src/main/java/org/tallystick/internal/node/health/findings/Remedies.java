@@ -123,8 +123,8 @@ final class Remedies {
                             + " release. If no version runs it, notify the governors."),
             peer(
                     Cause.OTHER_VERSION,
-                    "The operator of {peer} compares `tallystick --version` with the others. The one whose"
-                            + " version differs from that of the other validators installs theirs, and restarts the node."),
+                    "The operator of {peer} compares `tallystick --version` with the others. The one with the"
+                            + " older version upgrades, and restarts the node."),
             own(Cause.RELEASE_PENDING, "Ask their operators to check their health status."),
             own(
                     Cause.MINORITY_THRESHOLD,

@@ -33,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
+import org.tallystick.api.BuildInfo;
 import org.tallystick.cli.internal.console.CallerFiles;
 import org.tallystick.cli.internal.console.Exit;
 import org.tallystick.codec.JsonNode;
@@ -360,9 +361,32 @@ public final class ControlSocket {
                     JsonText.parse(exchange(node, request, GREETING_TIMEOUT)).list(MESSAGE_PARTS);
             out.write(response.get(1).text());
             err.write(response.get(2).text());
-            return response.get(0).natural();
+            int code = response.get(0).natural();
+            if (code == Exit.USAGE.ordinal()) {
+                err.write(describeOtherVersion(address(settings), files));
+            }
+            return code;
         } catch (IOException | MalformedException e) {
             throw Exit.UNKNOWN.because("the node exited before it responded; the command may have taken effect");
+        }
+    }
+
+    /** The node parses each command, so it may not know one of this CLI. Returns a line if its version differs. */
+    private static String describeOtherVersion(UnixDomainSocketAddress address, CallerFiles files)
+            throws InterruptedException {
+        String own = BuildInfo.current().version();
+        try (SocketChannel node = awaitGreeting(address, GREETING_TIMEOUT)) {
+            List<?> message = List.of(files.workingDirectory(), List.of(), List.of("--version", "--json"));
+            List<JsonNode> response = JsonText.parse(exchange(node, request(List.of(), message), GREETING_TIMEOUT))
+                    .list(MESSAGE_PARTS);
+            JsonNode version = JsonText.parse(response.get(1).text()).members().get("version");
+            return version == null || version.text().equals(own)
+                    ? ""
+                    : "tallystick: the node runs version " + version.text() + ", and this CLI is " + own
+                            + "; restart the node with this version, or use the CLI of its own"
+                            + System.lineSeparator();
+        } catch (IOException | MalformedException | Exit.CommandFailure e) {
+            return ""; // the command's own error is the result
         }
     }
 }

@@ -120,7 +120,8 @@ public final class CheckProofCommand {
         } catch (LedgerException e) {
             return cannotRun(program, e.getMessage());
         } catch (IOException e) {
-            return cannotRun(program, "A file cannot be read or written: " + e);
+            return cannotRun(
+                    program, "A file cannot be read or written: " + Exit.of(e).getMessage());
         }
     }
 

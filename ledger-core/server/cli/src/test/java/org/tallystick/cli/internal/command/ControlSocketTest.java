@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import java.io.IOException;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -14,6 +15,9 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -21,7 +25,11 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.api.BuildInfo;
+import org.tallystick.cli.internal.console.CallerFiles;
 import org.tallystick.cli.internal.console.Exit;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
 
 @Timeout(60)
 @EnabledOnOs(OS.LINUX)
@@ -87,6 +95,34 @@ class ControlSocketTest {
             });
 
             assertThat(received).isEqualTo(' ');
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aUsageErrorNamesTheNodesVersionIfItDiffers(boolean differs, @TempDir Path directory) throws Exception {
+        String version = differs ? "0.10.0" : BuildInfo.current().version();
+        CommandInterpreter interpreter = (target, files, out, err, args) -> {
+            boolean isKnown = args[0].equals("--version");
+            ((StringWriter) (isKnown ? out : err)).write(isKnown ? "{\"version\":\"" + version + "\"}" : "unknown");
+            return (isKnown ? Exit.OK : Exit.USAGE).ordinal();
+        };
+        NodeSettings settings = new NodeSettings("", Map.of(Setting.DIRECTORY, directory.toString()));
+        StringWriter err = new StringWriter();
+        try (ServerSocketChannel server = ControlSocket.listen(settings)) {
+            ControlSocket.commandThread(new FutureTask<>(() -> {
+                        ControlSocket.serve(server, null, interpreter);
+                        return null;
+                    }))
+                    .start();
+
+            int code = ControlSocket.send(
+                    settings, Duration.ZERO, CallerFiles.in(directory), List.of("trust"), new StringWriter(), err);
+
+            assertThat(code).isEqualTo(Exit.USAGE.ordinal());
+            assertThat(err.toString()).startsWith("unknown");
+            assertThat(err.toString().contains("the node runs version " + version))
+                    .isEqualTo(differs);
         }
     }
 
