@@ -25,6 +25,7 @@ import org.tallystick.contract.store.KeyValue;
 import org.tallystick.contract.store.KeyValueContract;
 import org.tallystick.fixtures.Deliveries;
 import org.tallystick.fixtures.Deliveries.Delivery;
+import org.tallystick.fixtures.PagedParcels;
 import org.tallystick.fixtures.Parcels;
 import org.tallystick.fixtures.Town;
 
@@ -97,14 +98,14 @@ class VerifiedPagesTest extends RemoteFixture {
     void theLongestPageOfAnUnfinishedIndexIsProvenOnceTheIndexIsUsable() {
         first.publicScope("");
         open(Town.node(directory, genesis -> genesis.protocol(3), new Parcels.First())
-                .contract(new Parcels.Second()));
+                .contract(new PagedParcels()));
         Town.call(node, new Parcels.Load(0, 1_000, 0));
         Town.call(node, new Parcels.Load(1_000, IndexBackfill.MAX_UNINDEXED + 1, 0));
-        Town.release(node, new Parcels.Second());
+        Town.release(node, new PagedParcels());
         await().atMost(Duration.ofSeconds(20))
                 .until(() -> !node.state().indexBuilds().join().isEmpty());
         Town.call(node, new BatchContract.FillIndex("parcels", "parcels", 1, 1_000));
-        var query = new Parcels.Second.ByDay(Optional.empty());
+        var query = new PagedParcels.ByDay(Optional.empty());
 
         RemoteLedger remote = connect(first.uri());
         assertThatThrownBy(remote.query(query)::join)
