@@ -24,7 +24,8 @@ class RecordedChainsTest {
         PLAIN(ChainScripts::plain),
         CLOSED(ChainScripts::closed),
         HYBRID(ChainScripts::hybrid),
-        OPEN(OpenChainScript::record);
+        OPEN(OpenChainScript::record),
+        RAISED(RaisedChainScript::record);
 
         @SuppressWarnings("ImmutableEnumChecker") // a static method
         private final Supplier<ChainRecorder> script;
