@@ -6,7 +6,7 @@
 
   <groupId>org.tallystick</groupId>
   <artifactId>tallystick-bom</artifactId>
-  <version>0.11.0-SNAPSHOT</version>
+  <version>0.11.0</version>
   <packaging>pom</packaging>
 
   <name>Tallystick: BOM</name>

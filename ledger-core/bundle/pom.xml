@@ -6,7 +6,7 @@
   <parent>
     <groupId>org.tallystick</groupId>
     <artifactId>tallystick-parent</artifactId>
-    <version>0.11.0-SNAPSHOT</version>
+    <version>0.11.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 

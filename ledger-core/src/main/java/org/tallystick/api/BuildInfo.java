@@ -13,7 +13,7 @@ import org.tallystick.support.Experimental;
 @Experimental
 public record BuildInfo(String version, int protocol, String javaVersion) {
     /** A constant survives shading, unlike a manifest or a resource. A test compares it with the POM. */
-    private static final String VERSION = "0.11.0-SNAPSHOT";
+    private static final String VERSION = "0.11.0";
 
     /** Returns the versions in this process. */
     public static BuildInfo current() {

@@ -33,7 +33,7 @@ class HostsIT {
         <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-devtools</artifactId></dependency>
         <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-test</artifactId><scope>test</scope></dependency>
         <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
-        <dependency><groupId>org.tallystick</groupId><artifactId>tallystick-testkit</artifactId><version>0.11.0-SNAPSHOT</version>
+        <dependency><groupId>org.tallystick</groupId><artifactId>tallystick-testkit</artifactId><version>0.11.0</version>
           <scope>test</scope></dependency></dependencies>""";
 
     @TempDir

@@ -34,6 +34,8 @@ import org.tallystick.api.IndexBuild;
 import org.tallystick.api.KeyHistory;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.api.TrustFile;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.api.bootstrap.LedgerStores;
 import org.tallystick.codec.AccountCodec;
@@ -45,17 +47,23 @@ import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.registry.Release;
+import org.tallystick.contract.store.LogContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.fixtures.Parcels;
+import org.tallystick.internal.common.codec.BatchSignatures;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
+import org.tallystick.model.Parameters;
+import org.tallystick.model.Transaction;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.proof.LightClient;
+import org.tallystick.proof.LogExport;
+import org.tallystick.proof.LogHead;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
@@ -107,10 +115,11 @@ class RecordedLedgersTest {
         }
     }
 
-    /** Writes a ledger with two epochs, the code of a contract, a log segment and the record of an idempotency key. */
+    /** Writes a ledger with two epochs, the code of a contract, a log segment, an idempotency key and a batch signature. */
     private static void writeLedger(Path directory) throws IOException {
         Genesis genesis = NodeSettings.genesisBuilder("kept", List.of(new Notebook()))
                 .openNetwork()
+                .protocol(Parameters.MAX_PROTOCOL)
                 .validator(IDENTITY.validator("first"))
                 .governance(new Governance(List.of(new Governor("first", ISSUE.to(), key(4).publicKey())), 1, 1))
                 .build();
@@ -130,11 +139,54 @@ class RecordedLedgersTest {
                     .withIdempotencyKey("kept")
                     .append("entry")
                     .join();
+            appendWithOneSignature(ledger);
+            writeAuditFiles(ledger, directory);
             ledger.operations().backup(directory.resolve("backup")).join();
             Files.write(
                     directory.resolve("proof"),
                     ledger.prove(BALANCE).join().resultOrThrow().toBytes().toArray());
         }
+    }
+
+    private static void appendWithOneSignature(Ledger ledger) {
+        LogContract.Append append = new LogContract.Append("together", "entry");
+        Bytes call = ledger.state().codec(LogContract.Append.class).encode(append);
+        List<Transaction> bodies = Stream.of(0, 1, 2)
+                .map(sequence -> Transaction.builder(ledger.chainId(), ISSUE.to())
+                        .laneAndSequence(100, sequence)
+                        .validUntil(ledger.now().plus(WAIT))
+                        .call(LogContract.ID, call)
+                        .build())
+                .toList();
+        BatchSignatures.sign(bodies, List.of(OWNER), List.of(), Bytes.wrap(new byte[BatchSignatures.SEED_SIZE]))
+                .forEach(signed -> assertThat(
+                                ledger.submitForOutcome(signed.transaction()).join())
+                        .isInstanceOf(SubmitResult.Final.class));
+    }
+
+    private static void writeAuditFiles(Ledger ledger, Path directory) {
+        LightClient verifier = ledger.lightClient();
+        ledger.log("kept").export(directory.resolve("export"));
+        LogExport export = LogExport.verify("kept", directory.resolve("export"), verifier);
+        export.head().save(directory.resolve("head"));
+        new TrustFile(ledger.genesis(), export.verified().checkpoint()).save(directory.resolve(TrustFile.NAME));
+    }
+
+    static Stream<File> keptWithAuditFiles() {
+        return Stream.of(kept()).filter(file -> !file.getName().equals("0.10.0.zip"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("keptWithAuditFiles")
+    void itsExportVerifiesWithItsTrustFileAndHead(File kept, @TempDir Path directory) throws IOException {
+        unzip(kept.toPath(), directory);
+        TrustFile trust = TrustFile.load(directory.resolve(TrustFile.NAME));
+
+        LogExport export = LogExport.verify(
+                "kept", directory.resolve("export"), trust.lightClient(new BftEngine()::finalityVerifier));
+
+        export.requireExtends(LogHead.load(directory.resolve("head")));
+        assertThat(export.logSize()).isEqualTo(1);
     }
 
     static File[] kept() {

@@ -48,8 +48,7 @@ final class TestnetFiles {
     TestnetFiles(Path directory, TestnetLayout layout, String image) {
         Matcher imageParts = IMAGE.matcher(image);
         if (!imageParts.matches()) {
-            throw Exit.USAGE.because(
-                    "give --image as REPOSITORY[:TAG], such as registry.example/tallystick:0.11.0-SNAPSHOT");
+            throw Exit.USAGE.because("give --image as REPOSITORY[:TAG], such as registry.example/tallystick:0.11.0");
         }
         this.directory = directory;
         this.layout = layout;
