@@ -81,7 +81,7 @@ public final class MixedSoak implements Callable<Integer> {
             paramLabel = "W",
             description =
                     "Accounts that make a transfer and a key-value write in each round. Default: ${DEFAULT-VALUE}.")
-    private int writersPerRound = 2;
+    private int writersPerRound = 12;
 
     @Option(names = "--keep-blocks", paramLabel = "N", description = "Blocks to retain. Default: ${DEFAULT-VALUE}.")
     private int keepBlocks = 1_000;
