@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -12,12 +13,14 @@ import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
 import org.tallystick.api.DivergenceEvidence;
 import org.tallystick.api.FinalBlock;
+import org.tallystick.api.HistoryQuery;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.StoreReport;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.store.Content;
+import org.tallystick.contract.token.TokenContract;
 import org.tallystick.fuzz.FuzzCase;
 import org.tallystick.fuzz.SampleLedger;
 import org.tallystick.fuzz.StoreCases;
@@ -31,6 +34,7 @@ import org.tallystick.internal.execution.trie.TriePrefix;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.schema.decoder.SchemaDecoder;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.WriteBatch;
@@ -44,7 +48,7 @@ public final class RecordCases {
     private final InMemoryStorage original;
     private final List<FinalBlock> blocks;
     private final Hash transaction;
-    private final HashedKey stateKey = HashedKey.of(StateKey.lane(SampleLedger.ACCOUNT, 1));
+    private final HashedKey stateKey = balanceKey();
 
     private RecordCases(SampleLedger sample) throws MalformedException {
         this.sample = sample;
@@ -57,6 +61,16 @@ public final class RecordCases {
                     .toList();
             addRareRecords(store, chain);
         }
+    }
+
+    /** Returns a key that has a history, unlike the ledger's own keys. */
+    private static HashedKey balanceKey() {
+        TokenContract token = new TokenContract();
+        Bytes key = HistoryQuery.of(
+                        token.balances(), new TokenContract.Holding(SampleLedger.ASSET, SampleLedger.ACCOUNT))
+                .resolve(Map.of(
+                        token.id().name(), new SchemaDecoder(token.codec().schema())));
+        return HashedKey.of(StateKey.of(token.id(), key));
     }
 
     public static List<FuzzCase> all(SampleLedger sample) throws MalformedException {
