@@ -243,15 +243,15 @@ class TownUpgradeIT {
         private final Till till = new Till(town, town.key("till"), Trade.TOYS);
         private final PayingPhone phone;
         private final List<Long> confirmed = new ArrayList<>();
-        private long attempts;
+        private long cents = 100; // above the scheme's minimum
 
         Customer() throws IOException {
             phone = new PayingPhone(town, PrivateKey.fromSeed(Files.readAllBytes(kept("phone"))));
         }
 
         void pay() {
-            till.pay(phone, scheme, Quantity.cents(++attempts));
-            confirmed.add(attempts);
+            till.pay(phone, scheme, Quantity.cents(++cents));
+            confirmed.add(cents);
         }
 
         /** A payment may fail while a node restarts, but not afterwards. A new family needs two custodians. */
