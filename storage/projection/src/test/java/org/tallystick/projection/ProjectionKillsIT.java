@@ -110,8 +110,8 @@ class ProjectionKillsIT {
                 .service(SqlProjection.into(source))
                 .open()) {
             AccountClient account = ledger.account(Town.MUNICIPALITY);
-            while (parent.isAlive()) {
-                long first = (ledger.head().height() + 1) * CALLS_IN_FLIGHT;
+            // Not from the head: after a kill, a block with the previous process's orders may still become final.
+            for (long first = System.currentTimeMillis() * 1_000; parent.isAlive(); first += CALLS_IN_FLIGHT) {
                 CompletableFuture.allOf(LongStream.range(first, first + CALLS_IN_FLIGHT)
                                 .mapToObj(order -> account.callForOutcome(Town.grant(order, 1, "")))
                                 .toArray(CompletableFuture<?>[]::new))
