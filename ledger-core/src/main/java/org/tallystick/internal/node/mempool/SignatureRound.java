@@ -30,12 +30,13 @@ final class SignatureRound {
     private final SignatureCache batchSignatureCache;
     private final int transactionCount;
     private final List<SignatureCheck> checks;
-    private final List<Dependency> dependencies;
     private final Map<Hash, Integer> batchChecks = new HashMap<>(); // indexes of checks, by fingerprint
     private MessageDigest digest; // created for the first batch signature
 
-    /** A transaction is valid only if a check passes. Both are indexes. */
-    private record Dependency(int transaction, int check) {}
+    /** Pairs of indexes: a transaction, and a check that it must pass. An object for each pair would triple their size. */
+    private int[] dependencies;
+
+    private int dependenciesEnd;
 
     /** @param batchSignatureCache the fingerprints of valid batch signatures, which this round reads and adds to */
     SignatureRound(Hash chainId, SignatureCache batchSignatureCache, int transactionCount) {
@@ -43,7 +44,7 @@ final class SignatureRound {
         this.batchSignatureCache = batchSignatureCache;
         this.transactionCount = transactionCount;
         this.checks = new ArrayList<>(transactionCount);
-        this.dependencies = new ArrayList<>(transactionCount);
+        this.dependencies = new int[2 * transactionCount];
     }
 
     /** Adds a transaction. The sender and the sponsor sign different messages, so no signature is valid in the other role. */
@@ -63,7 +64,7 @@ final class SignatureRound {
 
     private void addPlain(int transaction, List<TransactionSignature> signatures, Bytes message) {
         for (int i = 0; i < signatures.size(); i++) {
-            dependencies.add(new Dependency(transaction, addCheck(signatures.get(i), message)));
+            addDependency(transaction, addCheck(signatures.get(i), message));
         }
     }
 
@@ -72,9 +73,17 @@ final class SignatureRound {
             Hash fingerprint = fingerprint(signature, message);
             if (!batchSignatureCache.contains(fingerprint)) {
                 int check = batchChecks.computeIfAbsent(fingerprint, absent -> addCheck(signature, message));
-                dependencies.add(new Dependency(transaction, check));
+                addDependency(transaction, check);
             }
         }
+    }
+
+    private void addDependency(int transaction, int check) {
+        if (dependenciesEnd == dependencies.length) {
+            dependencies = Arrays.copyOf(dependencies, 2 * dependenciesEnd + 2);
+        }
+        dependencies[dependenciesEnd++] = transaction;
+        dependencies[dependenciesEnd++] = check;
     }
 
     private int addCheck(TransactionSignature signature, Bytes message) {
@@ -105,8 +114,8 @@ final class SignatureRound {
         });
         boolean[] valid = new boolean[transactionCount];
         Arrays.fill(valid, true);
-        for (Dependency dependency : dependencies) {
-            valid[dependency.transaction()] &= passed[dependency.check()];
+        for (int i = 0; i < dependenciesEnd; i += 2) {
+            valid[dependencies[i]] &= passed[dependencies[i + 1]];
         }
         return valid;
     }
