@@ -17,6 +17,7 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.node.internal.JoinCheckpoint;
 import org.tallystick.node.internal.TrustFileService;
 import org.tallystick.proof.Checkpoint;
+import org.tallystick.spi.consensus.ConsensusEngine;
 
 /** The checkpoint that a node trusts, and the trust file that it keeps for others. The methods block on disk I/O. */
 record NodeTrust(NodeSettings settings) {
@@ -25,12 +26,20 @@ record NodeTrust(NodeSettings settings) {
         Genesis genesis = content.genesis();
         boolean hasProofs = settings.engines()
                 .find(genesis.engine())
-                .filter(engine -> engine.finalityVerifier(genesis.parameters()).supportsLightClients())
+                .filter(engine -> supportsLightClients(engine, genesis))
                 .isPresent();
         Optional<Checkpoint> ofJoin = hasProofs ? ofJoin(genesis) : Optional.empty();
         Optional<Checkpoint> trusted = configured().or(() -> ofJoin);
         trusted.ifPresent(node::checkpoint);
         node.service(new TrustFileService(settings.path(Setting.DIRECTORY), content.peers(), trusted, hasProofs));
+    }
+
+    private static boolean supportsLightClients(ConsensusEngine engine, Genesis genesis) {
+        try {
+            return engine.finalityVerifier(genesis.parameters()).supportsLightClients();
+        } catch (IllegalArgumentException wrongSettings) {
+            throw new LedgerException(wrongSettings.getMessage(), wrongSettings);
+        }
     }
 
     /** The setting {@code genesis} may name a trust file. A checkpoint of another ledger is left over from a mistaken join. */
