@@ -29,9 +29,9 @@ enum DifferencePhrase {
     CHANGED_VALUES("The table %s held %s, and will hold %s.", "De tabel %s bevatte %s, en gaat %s bevatten."),
     NEW_INDEX(
             "The table %s gets an index by %s. From protocol 3, the keepers build it after the release, and calls and"
-                    + " queries that use it revert while more than 1,000 rows are left.",
+                    + " queries that use it revert while more than 100 rows are left.",
             "De tabel %s krijgt een index op %s. Vanaf protocol 3 bouwen de nodes die na de release op, en worden"
-                    + " opdrachten en vragen die hem gebruiken geweigerd zolang er meer dan 1.000 rijen over zijn."),
+                    + " opdrachten en vragen die hem gebruiken geweigerd zolang er meer dan 100 rijen over zijn."),
     KEY_TO_VALUE("%s (from %s to %s)", "%s (van %s naar %s)"),
     UNLISTED("%s, without a list of its keys", "%s, zonder lijst van de sleutels"),
     INDEXED("%s, with an index by %s", "%s, met een index op %s"),
