@@ -95,7 +95,7 @@ final class NodeMutants {
                     "signatures of transactions not checked",
                     new Edit(
                             CORE + "internal/node/mempool/SignatureRound.java",
-                            "valid[dependency.transaction()] &= passed[dependency.check()];",
+                            "valid[dependencies[i]] &= passed[dependencies[i + 1]];",
                             "")),
             Mutant.of(
                     "expired transactions accepted",
