@@ -40,6 +40,7 @@ final class NodeSupervisor implements HealthReporter.Supervision {
     private volatile boolean closed; // written under this
     private volatile boolean restarting; // no node is open
     private volatile TransientFailure transientFailure = new TransientFailure("");
+    private volatile boolean isNodeFailureRecorded; // whether transientFailure is at least as recent as the node's
     private volatile Optional<Finding> permanentFailure = Optional.empty();
     private int restartAttempts; // on the supervisor thread
     private volatile boolean quarantineFailed;
@@ -83,6 +84,7 @@ final class NodeSupervisor implements HealthReporter.Supervision {
         Optional<TransientFailure> passing = TransientFailure.of(failure);
         if (passing.isPresent()) {
             transientFailure = passing.get();
+            isNodeFailureRecorded = true;
             if (node != null) { // otherwise it is starting, and startup checks for a failure at the end
                 context.supervisorThread.execute(this::restartIfFailed);
             }
@@ -267,6 +269,7 @@ final class NodeSupervisor implements HealthReporter.Supervision {
         restartedAt = context.runtime.nanoTime();
         context.served.retire(node);
         node = restarted;
+        isNodeFailureRecorded = false;
         restarting = false;
         if (outOfMemory.hasFailed()) { // while this node was being opened
             restarted.lifecycle().failOutOfMemory();
@@ -322,8 +325,9 @@ final class NodeSupervisor implements HealthReporter.Supervision {
             return Optional.of(isReplaced ? Health.of(State.STARTING) : Health.of(State.STALLED, awaited.get()));
         }
         if (isRestartPending()) {
-            return Optional.of(Health.of(
-                    State.STALLED, transientFailure.report(node.lifecycle().failure())));
+            Optional<Finding> unrecorded =
+                    isNodeFailureRecorded ? Optional.empty() : node.lifecycle().failure();
+            return Optional.of(Health.of(State.STALLED, transientFailure.report(unrecorded)));
         }
         return Optional.empty();
     }

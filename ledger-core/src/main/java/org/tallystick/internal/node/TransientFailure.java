@@ -51,11 +51,13 @@ record TransientFailure(String message, Optional<PublicKey> key) {
         }
     }
 
-    /** Returns the finding. The node's own failure is visible slightly before it is recorded here, and takes precedence. */
-    Finding report(Optional<Finding> ofNode) {
-        TransientFailure latest = ofNode.flatMap(TransientFailure::of)
-                .filter(newer -> !newer.key.equals(key))
-                .orElse(this);
+    /**
+     * Returns the finding.
+     *
+     * @param unrecorded a later failure, which takes precedence; a node shows its failure slightly before its listeners get it
+     */
+    Finding report(Optional<Finding> unrecorded) {
+        TransientFailure latest = unrecorded.flatMap(TransientFailure::of).orElse(this);
         if (latest.key.isPresent()) {
             return Findings.keyUnavailable(latest.key.get(), latest.message);
         }

@@ -43,11 +43,17 @@ class TransientFailureTest {
                 .isEmpty();
         TransientFailure still =
                 trouble.probeKey(List.of(new Away(key.publicKey()))).orElseThrow();
-        assertThat(still.report(Optional.of(keyFailed))).isEqualTo(Findings.keyUnavailable(key.publicKey(), "sealed"));
+        assertThat(still.report(Optional.empty())).isEqualTo(Findings.keyUnavailable(key.publicKey(), "sealed"));
     }
 
     @Test
-    void aKeyThatHasJustFailedIsNotReportedAsADisk() {
-        assertThat(new TransientFailure("").report(Optional.of(keyFailed))).isEqualTo(keyFailed);
+    void aFailureThatIsNotYetRecordedReplacesAnEarlierOne() {
+        String noMemory = new OutOfMemoryError().toString();
+        List<Finding> failures = List.of(keyFailed, Findings.outOfMemory(noMemory), Findings.diskFull("full"));
+        for (Finding failure : failures) {
+            assertThat(new TransientFailure("").report(Optional.of(failure))).isEqualTo(failure);
+            assertThat(new TransientFailure(noMemory).report(Optional.of(failure)))
+                    .isEqualTo(failure);
+        }
     }
 }
