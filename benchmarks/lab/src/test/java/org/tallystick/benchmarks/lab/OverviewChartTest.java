@@ -80,7 +80,7 @@ class OverviewChartTest {
                         "The default engine, `bft`, [is not the fastest]",
                         "Without faults, " + betterThanBft("", OverviewData.MEDIAN) + " have a lower latency",
                         "With a crash, " + betterThanBft(CRASH, OverviewData.MEDIAN) + " have a lower median",
-                        "For each request, " + betterThanBft("", OverviewData.BYTES) + " send fewer bytes.");
+                        "Without faults, " + betterThanBft("", OverviewData.BYTES) + " send fewer bytes per request.");
     }
 
     @Test
