@@ -20,6 +20,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.DossierContract.DossierId;
+import org.tallystick.application.DossierContract.StatusOf;
+import org.tallystick.application.DossierContract.VersionId;
 import org.tallystick.application.KitOperations.AccountNames;
 import org.tallystick.application.KitOperations.ListJournal;
 import org.tallystick.application.KitOperations.ListOrders;
@@ -150,6 +153,25 @@ abstract class ReadRightsCases {
                             "/v1/transactions/" + payment.transaction().toHex(),
                             "/v1/proofs/receipts/" + payment.transaction().toHex()))
                     .allMatch(path -> probe.get(path).status() == 403);
+        }
+    }
+
+    @Test
+    void theRoutesForPrivateDataServeNoDossier() {
+        VersionId current = new VersionId(new DossierId(TOWN, household), 0);
+        String id = town.query(new StatusOf(current))
+                .orElseThrow()
+                .stored()
+                .commitment()
+                .toHex();
+        for (Signer key : List.of(staffKey(TOWN, Town.OFFICER), father.keyOf(right), shopKey)) {
+            GatewayProbe probe = new GatewayProbe(town, TOWN, key);
+            assertThat(List.of(
+                            "/v1/private-data/" + id,
+                            "/v1/private-data/" + id + "/content",
+                            "/v1/encoded/attachments/" + id))
+                    .allSatisfy(path ->
+                            assertThat(probe.get(path).status()).as(path).isEqualTo(403));
         }
     }
 

@@ -33,6 +33,10 @@ enum RouteClass {
             "POST /v1/encoded/(proofs|query-proofs)"),
     /** The entries of the contract {@code log}, which the town does not use. */
     LOG("GET /v1/proofs/entries/[^/]+"),
+    /** Private data, which the town does not use. A dossier is rejected here. */
+    PRIVATE_DATA("GET /v1/(private-data|encoded/attachments)/.+"),
+    /** The organisations and their nodes, by which a client decides where to send private data. */
+    DIRECTORY("GET /v1/(proofs/members|identity/[^/]+)", "POST /v1/encoded/party-proofs"),
     /** Whole transactions. */
     TRANSACTION(
             "GET /v1/transactions",
