@@ -201,6 +201,7 @@ final class KafkaCluster implements AutoCloseable {
                         .filter(name -> name.startsWith("ledger."))
                         .toList());
         settings.remove(ConnectorSettings.CONTRACT);
+        settings.remove(ConnectorSettings.TRUST_FILE);
         settings.putAll(own);
         return settings;
     }

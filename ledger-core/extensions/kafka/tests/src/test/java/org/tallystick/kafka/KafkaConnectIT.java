@@ -158,7 +158,7 @@ class KafkaConnectIT {
     private Map<String, String> settings(String source, String name) {
         Map<String, String> settings = new HashMap<>(Map.of(source, name, "topic", name));
         settings.put("ledger.gateways", "http://" + gateway);
-        settings.put("ledger.chain.id", ledger.chainId().toString());
+        settings.put("ledger.trust.file", directory.resolve("ledger/trust.json").toString());
         settings.put("ledger.key.file", directory.resolve("ledger/account.p12").toString());
         settings.put("ledger.key.passphrase", PASSPHRASE);
         return settings;
