@@ -67,8 +67,8 @@ public final class UseGenerated {
         DefaultApi api = new DefaultApi(
                 new ApiClient().setRequestInterceptor(request -> request.header("Authorization", "Bearer " + token)));
         String name = "Zo\u00eb \u015eahin";
-        api.depositApiContact(new ApiContactRecord().name(name), null, null, null);
-        api.depositApiLetter(new ApiLetterRecord().name(name).scan(new byte[5 << 20]), null, null, null);
+        api.depositApiContact(new ApiContactRecord().name(name), null, null, null, null);
+        api.depositApiLetter(new ApiLetterRecord().name(name).scan(new byte[5 << 20]), null, null, null, null);
     }
 
     private static void expectSame(Object sent, Object received) {
