@@ -215,7 +215,7 @@ class SignInIT extends InBrowser {
     private void shutOut(Page supervisor, Page bram) throws IOException {
         supervisor.reload();
         press(supervisor, "Open Bram Jansen");
-        supervisor.check("[name=sure]");
+        supervisor.check("form:has([name=days]) [name=sure]");
         inspect(supervisor, "sign-in-staff-en");
         press(supervisor, "Shut out");
         see(supervisor, "Shut out until");
